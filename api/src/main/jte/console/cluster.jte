@@ -20,6 +20,7 @@
 @for(var agent : place.agents())
 <p>${agent.name()}: @if(agent.silent())<span class="bad">not heard</span> by this node of late@elseif(agent.trouble().isEmpty())<span class="good">up</span>@else<span class="doubtful">@template.console.sentence(words = agent.trouble())</span>@endif
 @if(agent.heard().isPresent())<span class="note">last report @template.console.time(at = agent.heard().get())</span>@endif</p>
+@for(String router : agent.routers())<p class="note">@template.console.sentence(words = router)</p>@endfor
 @endfor
 @for(String advice : place.advice())<p class="doubtful">@template.console.sentence(words = advice)</p>@endfor
 </article>

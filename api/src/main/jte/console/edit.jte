@@ -21,7 +21,7 @@
 @if(page.version().isEmpty())<p class="note">Policies may choose a model by its tags.</p>@endif
 @elseif(page.act() == EditPage.Act.RENAME)
 <label>New name <input name="to" value="${name}" required autofocus aria-describedby="effect"></label>
-<p class="note" id="effect">Programs and links that use the present name stop working.@if(page.version().isEmpty() && page.model().title().isPresent()) So do MLflow's clients that use "${page.model().title().get()}".@endif Rollouts and audit entries stay under it. If the model has had a rollout, this cannot be undone.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
+<p class="note" id="effect">Programs and links that use the present name stop working.@if(page.version().isEmpty() && page.model().title().isPresent()) So do MLflow's clients that use "${page.model().title().get()}".@endif Its history, rollouts and audit entries are found under the new name too. If the model has had a rollout, this cannot be undone.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
 @else
 <div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif@if(page.mlflowStage().isPresent()) MLflow's clients may load it by the stage ${page.mlflowStage().get()}.@endif Rollouts and audit entries stay.@if(page.version().isPresent()) If the model has had a rollout, no other version can take this name.@endif</div>
 <label>Why <input name="reason" maxlength="400"></label>
@@ -29,7 +29,7 @@
 @endif
 @if(page.act() != EditPage.Act.EDIT)<span hidden data-described="${page.described()}"></span>@endif
 @if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT)<p class="note">With thousands of versions this takes seconds, and all other changes wait, also rollbacks.</p>@endif
-@if(page.version().isPresent() && page.act() != EditPage.Act.EDIT)<p class="note">Versions that have it as their parent keep its present name, and lose the link to it. Its page lists them under "Made from it".</p>@endif
+@if(page.version().isPresent() && page.act() == EditPage.Act.DELETE)<p class="note">Versions that have it as their parent lose the link to it. Its page lists them under "Made from it".</p>@endif
 <p class="bad" role="alert"></p>
 <div class="actions"><button class="${page.act() == EditPage.Act.DELETE ? "stop" : "go"}">${page.act() == EditPage.Act.EDIT ? "Save" : page.act().label()}</button><a class="button" href="/console${page.path()}">Cancel</a></div></form></section>
 <script type="module" src="${Assets.address("forms.js")}"></script>

@@ -9,6 +9,7 @@
 <section aria-labelledby="proof"><h2 id="proof">Proof</h2>
 <p>Your browser computes that this entry is in the log, and that the regions have signed for the log.</p>
 <button type="button" class="go" data-verify="${page.line().entry().auditIndex()}" data-program="${Assets.address("verify.js")}">Verify here</button>
-<ol id="verification" class="proof"></ol></section>
+<ol id="verification" class="proof"></ol>
+<p class="links">Download: @template.console.proof(entry = page.line().entry().auditIndex())</p></section>
 <section aria-labelledby="json"><h2 id="json">The entry itself</h2><pre>${page.json()}</pre></section>
 `)

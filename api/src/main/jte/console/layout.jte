@@ -29,11 +29,12 @@
 @endif
 <main id="content" tabindex="-1">
 <div id="cut-off">@if(layout.silent().isPresent())
-<p class="band"><span role="alert">This region has been out of step with the others</span>@if(layout.silent().get().toSeconds() > 0) for at least ${Words.duration(layout.silent().get())}@endif. <span role="alert">They may be down or cut off, or this node may be catching up, have a disk that hangs, or have been removed. What you see may be old. For a rollback or another change, open the console of another region.</span></p>
+<p class="band"><span role="alert">This region has been out of step with the others</span>@if(layout.silent().get().toSeconds() > 0) for at least ${Words.duration(layout.silent().get())}@endif. <span role="alert">They may be down or cut off, or this node may be catching up, have a disk that hangs, or have been removed. What you see may be old. For a rollback or another change, open the console of another region.</span>@template.console.consoles(layout = layout)</p>
 @endif</div>
 ${content}
 </main>
 @if(layout.whole())
+@if(!layout.consoles().isEmpty())<footer class="note">Other consoles:@template.console.consoles(layout = layout)</footer>@endif
 <dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what" translate="no"></p><div id="ask-versions" class="edits"></div>
 <fieldset id="ask-regions" hidden><legend>Regions</legend></fieldset>
 <fieldset id="ask-options" hidden><legend>Only with a reason</legend>
@@ -41,6 +42,7 @@ ${content}
 <label><input type="checkbox" value="despiteQuarantine"> Despite its quarantine</label></fieldset>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>
+<p id="ask-consoles" hidden>@if(!layout.consoles().isEmpty())Other consoles:@template.console.consoles(layout = layout)@endif</p>
 <menu><button value="cancel" type="button" class="quiet" id="ask-cancel">Cancel</button><button value="ok" id="ask-ok"></button></menu></form></dialog>
 <p id="live" class="visually-hidden" aria-live="polite"></p>
 </body></html>

@@ -5,30 +5,41 @@
 !{var versions = "/console/models/" + page.model().name() + "/versions/";}
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
-@template.console.edits(address = "/console/models/" + page.model().name())</div>
+@template.console.edits(address = "/console/models/" + page.model().name(), layout = page.layout())</div>
 !{var excerpt = io.althing.console.layout.Pairs.excerpt(page.model().description());}
 @if(excerpt.equals(page.model().description()))<p class="lead description">${excerpt}</p>
 @else<p class="lead">${excerpt}</p>
 <details id="whole-description"><summary>The whole description</summary><p class="description">${page.model().description()}</p></details>@endif
 @template.console.namesake(page = page)
-@template.console.silentAgents(layout = page.layout())
+@template.console.formerNames(names = page.past().names().former(), then = "Its history, rollouts and audit entries include that time.")
+@template.console.warnings(layout = page.layout())
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
 <p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>
 @endif
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
-<div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
-@if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
+@if(page.recall().allowed())<div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" data-offers="${page.recall().offers()}">Emergency rollback</button>
+@if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}">Stop serving</button>@endif</div>@endif
 @if(!page.inOneRegion().isEmpty())<details id="one-region"><summary>Roll back or stop in one region</summary>
 @for(var row : page.inOneRegion())@template.console.regionButtons(model = page.model().name().value(), buttons = row)@endfor</details>@endif
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
-@for(var rollout : page.open())<p><a href="/console/rollouts/${rollout.id().value()}">The rollout of ${rollout.version().value()}</a>: ${io.althing.page.Words.of(rollout.state())}</p>@endfor
+@for(var open : page.open())<p><a href="/console/rollouts/${open.rollout().id().value()}">The rollout of ${open.rollout().version().value()}</a>: ${open.label()}</p>@endfor
 @if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif</div>
 @if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.page.FieldChange.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
+@endif
+@if(!page.regionStates().isEmpty())
+<section aria-labelledby="regions"><h2 id="regions">Regions</h2>
+<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Region</th><th scope="col">Target</th><th scope="col">Probation and watch</th><th scope="col">Router</th></tr></thead><tbody>
+@for(var region : page.regionStates())
+<tr><td><span class="number">${region.region().value()}</span></td><td data-label="Target">${region.serves()}</td>
+<td>@for(String words : region.safeguards())<div>@template.console.sentence(words = words)</div>@endfor</td>
+<td data-label="Router">@if(region.routers().isEmpty())no report@endif@for(String words : region.routers())<span class="line">@template.console.sentence(words = words)</span>@endfor</td></tr>
+@endfor
+</tbody></table></div></section>
 @endif
 @if(!page.segments().own().isEmpty())
 <section aria-labelledby="segments"><h2 id="segments">Segments</h2>
@@ -37,6 +48,8 @@
 @endif
 @if(!page.chart().wide().isEmpty())
 <section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure>
+<form autocomplete="off" class="search narrow" action="/console/served"><input type="hidden" name="model" value="${page.model().name().value()}">
+<label>Time (UTC) <input name="at" placeholder="14:27:40" required></label><button>What was served then</button></form>
 <details id="bands"><summary>The newest bands as a list</summary>
 <p class="note">A band has the version that most users got. A region's first band may have begun before the chart. For all times and shares: <code>althing model history ${page.entry().model().name().value()}</code></p>
 <ul>@for(var change : page.chart().changes())<li>@template.console.time(at = change.at()) ${change.region()}: ${change.version().map(Object::toString).orElse("no version")}</li>@endfor</ul></details></section>
@@ -50,9 +63,10 @@
 @endfor
 </tbody></table></div></section>
 @endif
-<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><div class="edits"><a class="button" href="/console/versions?model=${page.model().name().value()}">Search versions</a><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div></div>
+<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><div class="edits"><a class="button" href="/console/versions?model=${page.model().name().value()}">Search versions</a>@if(page.layout().registers())<a class="button" href="/console/models/${page.model().name().value()}/register">New version</a>@endif</div></div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} VERSION FILE.onnx</code></p>@else
+@template.console.count(shown = page.versions().size(), one = "version", many = "versions", whole = !page.more() && page.unread().isEmpty())
 @if(metrics.more())<p class="note">This table has five of the metrics. A version's page and "Compare" have all; "Search versions" shows those that you name.</p>@endif
 <div class="wide"><table class="stacked versions"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : metrics.names())<th scope="col">@template.console.metricName(name = metric)</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>

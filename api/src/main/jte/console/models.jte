@@ -1,8 +1,7 @@
 @import io.althing.console.rollout.ModelList
-@import io.althing.page.Words
 @param ModelList page
 @template.console.layout(layout = page.layout(), content = @`
-<div class="heading"><h1>Models</h1><div class="edits"><a class="button" href="/console/versions">Search versions</a><a class="button" href="/console/new-model">New model</a></div></div>
+<div class="heading"><h1>Models</h1><div class="edits"><a class="button" href="/console/versions">Search versions</a>@if(page.layout().registers())<a class="button" href="/console/new-model">New model</a>@endif</div></div>
 <form autocomplete="off" autocapitalize="off" class="search halves" role="search" action="/console/models">
 <label>Name or description <input name="q" value="${page.search().text("q")}"></label>
 <label>Owner <input name="owner" value="${page.search().text("owner")}"></label>
@@ -14,6 +13,7 @@
 @template.console.conditions(search = page.search(), found = !page.lines().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.lines().isEmpty())
+@template.console.count(shown = page.lines().size(), one = "model", many = "models", whole = page.next().isEmpty() && page.search().from().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>
 @for(var line : page.lines())
 <tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a>@if(line.entry().title().isPresent())<div>${line.entry().title().get()}</div>@endif<div class="note">${io.althing.console.layout.Pairs.excerpt(line.model().description())}</div>
@@ -21,7 +21,7 @@
 <td data-label="Owner">${line.model().owner()}</td>
 <td>@if(line.served().isEmpty())<span class="empty">served nowhere</span>@endif
 @for(var each : line.served())<div>${each.target().region().value()}: ${each.words()}@if(!each.target().confirmed()) <span class="doubtful">not confirmed</span>@endif</div>@endfor</td>
-<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@if(line.quarantined().isPresent())<div class="bad">${line.quarantined().get().value()} is quarantined now</div>@endif@endif</td>
+<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().rollout().id().value()}">rollout of ${line.latest().get().rollout().version().value()}</a> <span class="state">${line.latest().get().label()}</span>@if(line.quarantined().isPresent())<div class="bad">${line.quarantined().get().value()} is quarantined now</div>@endif@endif</td>
 <td class="note">@template.console.time(at = line.model().createdAt())</td></tr>
 @endfor
 </tbody></table></div>

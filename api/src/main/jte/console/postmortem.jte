@@ -6,7 +6,8 @@
 !{var known = page.known();}
 !{var rollout = known.rollout();}
 @template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
-<h1>Postmortem: <a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span></h1>
+<h1>Postmortem: <a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a> <span class="state">${page.label()}</span></h1>
+@if(known.rollback().isPresent())<p class="lead rolled-back">${known.rollback().get()}.</p>@endif
 @for(String sentence : known.summary())<p>${sentence}.</p>@endfor
 <p class="note">As Markdown: <code>althing rollout postmortem ${rollout.id().value()}</code></p>
 <section aria-labelledby="better"><h2 id="better">What could be better</h2>
@@ -17,9 +18,9 @@
 @for(var approval : rollout.approvals())<li>Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif</li>@endfor
 @if(known.decidedBy().isPresent())<li>Decided by ${known.decidedBy().get()}</li>@endif</ul></section>
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>
-<div class="wide"><table class="facts stacked"><thead><tr><th scope="col">Region</th><th scope="col">Outcome</th><th scope="col">Users had it for</th><th scope="col">Highest share</th><th scope="col">Vote</th><th scope="col">Why</th></tr></thead><tbody>
+<div class="wide"><table class="facts stacked"><thead><tr><th scope="col">Region</th><th scope="col">Outcome</th><th scope="col">Users, at least</th><th scope="col">Users had it for</th><th scope="col">Highest share</th><th scope="col">Vote</th><th scope="col">Why</th></tr></thead><tbody>
 @for(var part : known.regions())
-<tr><td class="number">${part.region().value()}</td><td data-label="Outcome">${part.outcome()}</td><td class="number" data-label="Users had it for">${part.exposure().map(e -> Words.duration(Duration.ofSeconds(e.seconds()))).orElse("–")}</td><td class="number" data-label="Highest share">${part.exposure().map(e -> Words.share(e.highestWeightBasisPoints())).orElse("–")}</td><td data-label="Vote">${part.voted()}</td><td data-label="Why">${part.why()}</td></tr>
+<tr><td class="number">${part.region().value()}</td><td data-label="Outcome">${part.outcome()}</td><td class="number" data-label="Users, at least">${part.users() == 0 ? "–" : Long.toString(part.users())}</td><td class="number" data-label="Users had it for">${part.exposure().map(e -> Words.duration(Duration.ofSeconds(e.seconds()))).orElse("–")}</td><td class="number" data-label="Highest share">${part.exposure().map(e -> Words.share(e.highestWeightBasisPoints())).orElse("–")}</td><td data-label="Vote">${part.voted()}</td><td data-label="Why">${part.why()}</td></tr>
 @endfor
 </tbody></table></div></section>
 @if(known.regions().stream().anyMatch(part -> !part.rates().isEmpty()))

@@ -6,9 +6,10 @@
 !{var rollout = page.journey().rollout();}
 !{var leaves = rollout.state() == io.althing.registry.Rollout.State.ROLLING_BACK;}
 @template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
-<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
-<p class="lead">${rollout.why()}</p>
-@template.console.silentAgents(layout = page.layout())
+<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${page.journey().label()}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
+<div>@if(page.rollback().isPresent())<p class="lead rolled-back">${page.rollback().get().words()}.</p>
+<p class="note">Rollout ${Words.of(rollout.state())}: ${rollout.why()}</p>@else<p class="lead">${rollout.why()}</p>@endif</div>
+@template.console.warnings(layout = page.layout())
 <p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
 </p>
@@ -18,12 +19,11 @@
 @if(page.difference().isPresent())<a href="/console/models/${rollout.model().value()}/compare?a=${page.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a>@endif
 <a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Audit entries with its id</a> <a href="/console/audit?model=${rollout.model().value()}">The model's audit entries</a></p>
 <div class="actions">
-@for(var action : page.actions())
-<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-options="${page.options(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
-@endfor
-@if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
-@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${leaves ? page.recall().get().words(rollout.version()) : page.recall().get().wordsElsewhere(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
-@elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}" disabled="${!page.recall().get().allowed()}">Quarantine</button>@endif
+@template.console.rolloutButtons(page = page)
+@if(page.recall().isEmpty())<p class="note">@if(page.fate().isPresent())<a href="${page.fate().get().address()}">${page.fate().get().words()}</a>.@else Its version was renamed or deleted.@endif</p>
+@elseif(!page.recall().get().allowed())
+@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${leaves ? page.recall().get().words(rollout.version()) : page.recall().get().wordsElsewhere(rollout.version())}" data-offers="${page.recall().get().offers(rollout.version())}">Emergency rollback</button>
+@elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}">Quarantine</button>@endif
 </div>
 @if(!page.exits().isEmpty())<details id="one-region"><summary>Take one region out</summary>
 @template.console.regionButtons(model = rollout.model().value(), buttons = page.exits())</details>@endif
@@ -40,14 +40,15 @@
 </section>
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
-<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It is an average, so it hardly shows harm that began late. A quantile's difference is of the present step alone, while its counts are of the whole rollout. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. Verdicts use another test, so a step can pass while the range still exceeds its margin, or fail while it still includes 0. That test gives each user a limited weight, so with few users its evidence lags behind even a large difference. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
+<p class="note">A region rolls back by itself when its evidence of harm crosses the dashed bound.</p>
+<details id="reading"><summary>How to read the figures</summary><p class="note">A rate is the share of users whom the version failed. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It is an average, so it hardly shows harm that began late. A quantile's difference is of the present step alone, while its values and counts are of the whole rollout. Below it is an approximate 95 % range, which allows for repeated checks. Verdicts use another test, so a step can pass while the range still exceeds its margin.</p></details>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>
 @for(String signal : figures.signals())<p class="doubtful">A hint, not proof; ${signal}</p>@endfor
-@if(!figures.metrics().isEmpty())<div class="wide"><table><thead><tr><th scope="col">Metric</th><th scope="col">Canary failed</th><th scope="col">Stable failed</th><th scope="col">Difference</th></tr></thead><tbody>
+@if(!figures.metrics().isEmpty())<div class="wide"><table><thead><tr><th scope="col">Metric</th><th scope="col">Canary</th><th scope="col">Stable</th><th scope="col">Difference</th></tr></thead><tbody>
 @for(var metric : figures.metrics())
-<tr><td>@template.console.metricName(name = metric.name())@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
+<tr><td>@template.console.metricName(name = metric.name())@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>${metric.canary().of()} of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>${metric.stable().of()} of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
 @endfor
 </tbody></table></div>@endif
 @if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check: a harmless version would show as much at most this often</figcaption></figure>@endif

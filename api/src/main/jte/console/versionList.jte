@@ -16,7 +16,7 @@
 @template.console.field(label = "Parent version", name = "parent", search = page.search())
 @template.console.field(label = "Base version", name = "base", search = page.search())
 @template.console.field(label = "Training run", name = "run", search = page.search())
-@template.console.field(label = "Dataset", name = "dataset", example = "SHA-256", search = page.search())
+@template.console.field(label = "Dataset", name = "dataset", example = "SHA-256, or its beginning", search = page.search())
 @template.console.field(label = "Commit of the code", name = "code", search = page.search())
 @template.console.field(label = "Feature set", name = "features", example = "NAME:VERSION", search = page.search())
 @template.console.field(label = "Component", name = "component", example = "MODEL:VERSION", search = page.search())
@@ -24,10 +24,12 @@
 @template.console.conditions(search = page.search(), found = !page.versions().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.versions().isEmpty())
+<form id="compare" class="heading" action="/console/compare">@template.console.count(shown = page.versions().size(), one = "version", many = "versions", whole = page.next().isEmpty() && page.search().from().isEmpty())
+@if(page.versions().size() > 1)<button>Compare the two ticked</button>@endif</form>
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
-<tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${io.althing.console.layout.Pairs.excerpt(version.description())}</div>
+<tr><td><input type="checkbox" form="compare" name="v" value="${version.model().value()}/${version.version().value()}" aria-label="Compare ${version.model().value()} ${version.version().value()}"> <a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${io.althing.console.layout.Pairs.excerpt(version.description())}</div>
 @template.console.pairs(all = entry.tags(), asked = page.search().text("tag"))</td>
 <td>@template.console.stages(entry = entry)</td>
 <td data-label="${version.metrics().isEmpty() ? null : "Metrics"}">@template.console.pairs(all = version.metrics(), asked = page.search().text("metric") + "," + page.search().text("sort"))</td>

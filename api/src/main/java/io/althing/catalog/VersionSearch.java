@@ -12,7 +12,6 @@ import io.althing.registry.VersionRef;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.values.Hint;
 import io.althing.registry.values.ModelName;
-import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +110,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
 
     Hint hint() {
         return Hint.words(name.orElse("") + " " + madeOf.code().orElse("") + " "
-                + madeOf.dataset().map(Sha256::value).orElse("") + " "
+                + madeOf.dataset().orElse("") + " "
                 + Stream.concat(metrics.stream(), parameters.stream()).map(Condition::name)
                         .collect(Collectors.joining(" ")));
     }
@@ -142,7 +141,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             Index.children(state, madeOf.parent().get(), ofModel).forEach(each);
             return true;
         }
-        var made = Index.madeFrom(state, madeOf.code(), madeOf.dataset());
+        var made = Index.madeFrom(state, madeOf.code(), madeOf.wholeDataset());
         if (made.isPresent() && !Index.isSmall(state, model) && selection.filledInAnyOrder(made.get(), created, key -> {
             if (key.startsWith(ofModel)) {
                 each.accept(key);

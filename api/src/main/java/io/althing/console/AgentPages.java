@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.console.cluster.NodeWatch;
+import io.althing.console.layout.AgentReports;
 import io.althing.registry.values.Region;
 import io.althing.web.Peers;
 import java.io.IOException;
@@ -51,6 +52,7 @@ public final class AgentPages implements AutoCloseable {
     private final Peers others;
     private final HttpClient http;
     private final InstantSource clock;
+    private final Instant started;
     private final Map<String, Told> own = new ConcurrentSkipListMap<>();
     private final Map<String, Instant> lastReports = new HashMap<>();
     private volatile Seen seen = new Seen(List.of(), Instant.EPOCH);
@@ -71,6 +73,7 @@ public final class AgentPages implements AutoCloseable {
         this.others = others;
         this.http = others.client(PATIENCE);
         this.clock = clock;
+        this.started = clock.instant();
     }
 
     /**
@@ -181,9 +184,12 @@ public final class AgentPages implements AutoCloseable {
         }
     }
 
-    /** When each agent reported last, also one that is silent now; by {@code REGION/NAME}, where the name may be empty. */
-    public synchronized Map<String, Instant> lastReports() {
-        return Map.copyOf(lastReports);
+    /** What {@link #everywhere} gives, and when each agent reported last, also one that is silent now. */
+    public AgentReports reports() {
+        List<JsonNode> ofLate = everywhere();
+        synchronized (this) {
+            return new AgentReports(ofLate, lastReports, !within(OLD, started));
+        }
     }
 
     /** An agent that has changed its node is known to both for a while. */

@@ -1,6 +1,6 @@
 package io.althing.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.answer.Need;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.json.Json;
@@ -12,8 +12,10 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.console.PageServer.Draft;
 import io.althing.console.audit.AuditPage;
 import io.althing.console.audit.EntryPage;
+import io.althing.console.audit.ServedPage;
 import io.althing.console.cluster.ClusterPage;
 import io.althing.console.cluster.NodeWatch;
+import io.althing.console.layout.AgentReports;
 import io.althing.console.layout.LogWalk;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
@@ -27,17 +29,21 @@ import io.althing.console.model.VersionList;
 import io.althing.console.model.VersionsPage;
 import io.althing.console.rollout.Figures;
 import io.althing.console.rollout.FreezePage;
+import io.althing.console.rollout.Labelled;
 import io.althing.console.rollout.LateRates;
 import io.althing.console.rollout.LatestRequests;
 import io.althing.console.rollout.ModelList;
 import io.althing.console.rollout.PastRollouts;
 import io.althing.console.rollout.PostmortemPage;
+import io.althing.console.rollout.RecentRollbacks;
 import io.althing.console.rollout.RolloutList;
 import io.althing.console.rollout.RolloutPage;
 import io.althing.console.rollout.Shares;
 import io.althing.history.Happened;
 import io.althing.history.History;
+import io.althing.history.JoinedSearch;
 import io.althing.history.LogEntry;
+import io.althing.history.Names;
 import io.althing.history.Postmortem;
 import io.althing.history.RolloutRows;
 import io.althing.http.Answer;
@@ -98,6 +104,7 @@ public final class ConsoleResource implements Resource {
     private final PolicyPages policies;
     private final LatestRequests requests;
     private final LateRates rates;
+    private final RecentRollbacks rollbacks;
     private final NodeWatch nodes;
     private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec();
@@ -113,18 +120,26 @@ public final class ConsoleResource implements Resource {
         this.subjects = new StateSubjects(api.store());
         this.agents = agents;
         this.log = new LogWalk(search);
-        this.pages = new PageServer(api, agents, new Renames(log));
+        this.nodes = agents.nodes(this::report).start(agents::at);
+        this.pages = new PageServer(api, agents, nodes, new Renames(log));
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
-        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start(agents::at);
+        this.rollbacks = new RecentRollbacks(history, api.store(), past);
+    }
+
+    private NodeWatch.Report report() {
+        return NodeWatch.Report.of(api.store().status(), api.meters(), api.settings().port());
     }
 
     @Override
     public void bind(Routes routes) {
         pages.page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
-                (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
-                page -> page.with(agents.everywhere(), latest()).with(cluster(page.layout()))));
+                (state, layout) -> Optional
+                        .of(Overview.of(state, api.store().status().leader(), layout, past).withCards(state)),
+                page -> page.with(page.layout().agents().ofLate(), latest()).with(cluster(page.layout()))
+                        .withRollbacks(rollbacks.newest(api.clock().instant()))));
+        routes.operation("listNeeds", this::needs);
         pages.page(routes, "/console/rollouts", this::rollouts);
         pages.page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
@@ -144,9 +159,16 @@ public final class ConsoleResource implements Resource {
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(layout), this::cluster));
         routes.plain(HttpMethod.GET, NodeWatch.PATH, call -> Future.succeededFuture(
-                Answer.ok(call.wire().json(NodeWatch.Report.of(api.store().status(), api.meters())))));
+                Answer.ok(call.wire().json(report()))));
         pages.page(routes, "/console/audit", this::audit);
         pages.page(routes, "/console/audit/:index", this::entry);
+        routes.plain(HttpMethod.GET, "/console/audit/:index/entry", this::entryFile);
+        pages.page(routes, ServedPage.PATH, context -> {
+            Search wanted = wanted(context, ServedPage.PATH, ServedPage.FIELDS);
+            return new Draft<>("served", "What was served", "audit",
+                    (state, layout) -> Optional.of(ServedPage.of(state, wanted, layout)),
+                    page -> page.filled(history, api.store(), api.clock().instant()));
+        });
         pages.bind(routes);
     }
 
@@ -180,6 +202,32 @@ public final class ConsoleResource implements Resource {
                 context -> versions(model(context), List.of(context.pathParam("version"))));
         pages.page(routes, "/console/models/:model/compare", context -> versions(model(context),
                 Stream.of("a", "b").map(name -> context.request().getParam(name, "").strip()).toList()));
+        pages.page(routes, "/console/compare", this::ticked);
+    }
+
+    /** Compares the two versions that are ticked in a list, each as MODEL/VERSION. */
+    private Draft<VersionsPage> ticked(RoutingContext context) {
+        List<String[]> ticked = context.queryParam("v").reversed().stream().map(key -> key.split("/", 2)).toList();
+        if (ticked.size() != 2
+                || ticked.stream().anyMatch(key -> key.length < 2 || !key[0].equals(ticked.getFirst()[0]))) {
+            throw Problems.invalidField("v", "tick two versions of one model").asException();
+        }
+        return versions(Problems.parse("v", ticked.getFirst()[0], ModelName::new),
+                ticked.stream().map(key -> key[1]).toList());
+    }
+
+    /** What the overview, or a model's page, lists as "Needs a person". */
+    private Future<Answer> needs(Call call) {
+        Optional<ModelName> model = call.query("model", ModelName::new);
+        return call.read(_ -> true).compose(read -> call.search(() -> {
+            AgentReports reports = agents.reports();
+            StoreStatus status = api.store().status();
+            PageLayout layout = PageLayout.of("", "", api.region(), call.actor(), status).with(reports, List.of());
+            List<Need> needs = read(state -> model.map(name -> reports.needs(state, name)).orElseGet(
+                    () -> Overview.of(state, status.leader(), layout, past).with(reports.ofLate(), List.of()).needs()));
+            return call.answer(read,
+                    Json.object(Map.of("items", Json.array(needs.stream().map(call.wire()::json).toList()))));
+        }));
     }
 
     private Draft<EditPage> edit(RoutingContext context, EditPage.Act act) {
@@ -220,7 +268,7 @@ public final class ConsoleResource implements Resource {
                         Found<VersionEntry> newest = newest(model);
                         return page.told(
                                 newest.items().stream().map(entry -> entry.version().version().value()).toList(),
-                                newest.next().isPresent(), log, api.store());
+                                newest.next().isPresent(), history.names(model), log, api.store());
                     } catch (ColdStoreFault away) {
                         return page.withoutLog(String.valueOf(away.getMessage()));
                     }
@@ -229,35 +277,41 @@ public final class ConsoleResource implements Resource {
 
     private ClusterPage cluster(PageLayout layout) {
         NodeWatch.Round round = nodes.seen();
-        List<JsonNode> said = agents.everywhere();
         StoreStatus status = api.store().status();
-        return read(state -> ClusterPage.of(state, status, round, new ClusterPage.Reports(said, agents.lastReports()),
-                layout));
+        return read(state -> ClusterPage.of(state, status, round, layout.agents(), layout));
     }
 
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
-        List<Figures> figures = Figures.of(agents.everywhere(), page.journey());
-        List<LogEntry> story;
-        try {
-            story = history.story(rollout);
-        } catch (ColdStoreFault away) {
-            return page.with(figures, page.ballots(), List.of(), StoryLine.bare(unread(away)));
-        }
+        List<Figures> figures = Figures.of(page.layout().agents().ofLate(), page.journey());
         RolloutRows rows = read(state -> RolloutRows.of(state, rollout.id())).orElseThrow();
+        History.Past told;
+        Optional<StoryLine.Link> fate;
+        try {
+            told = history.past(rows);
+            fate = page.recall().isPresent()
+                    ? Optional.empty()
+                    : new Renames(log).fate(rollout.model().value(), rollout.version().value(), false);
+        } catch (ColdStoreFault away) {
+            return page.with(figures, page.ballots(), List.of(), StoryLine.bare(unread(away)), Optional.empty(),
+                    Optional.empty());
+        }
+        List<LogEntry> story = told.story();
         return page.with(figures, read(state -> RolloutPage.ballots(state, rollout, story)),
                 Shares.of(rows, story, api.clock().instant()),
                 story.reversed().stream().limit(STORY)
                         .map(entry -> StoryLine.within(StoryLine.words(entry, Set.of(), subjects), entry, subjects))
-                        .toList());
+                        .toList(),
+                told.rollback(), fate);
     }
 
     private PostmortemPage postmortem(PageLayout layout, RolloutRows rows) {
         Postmortem known = history.postmortem(rows);
-        return new PostmortemPage(layout, known, known.timeline().stream().map(happened -> StoryLine.within(happened,
-                new LogEntry(happened.auditIndex(),
-                        codec.read(api.store().audit().entries(happened.auditIndex(), 1).getFirst())),
-                subjects)).toList());
+        return new PostmortemPage(layout, known, read(state -> Labelled.of(state, rows.rollout()).label()),
+                known.timeline().stream().map(happened -> StoryLine.within(happened,
+                        new LogEntry(happened.auditIndex(),
+                                codec.read(api.store().audit().entries(happened.auditIndex(), 1).getFirst())),
+                        subjects)).toList());
     }
 
     private <T> T read(Function<RegistryState, T> query) {
@@ -306,11 +360,10 @@ public final class ConsoleResource implements Resource {
     private ModelPage withHistory(ModelPage page) {
         ModelName model = page.model().name();
         try {
-            return versions(page, newest(model))
-                    .with(history.reports(model, MANY).stream()
-                            .filter(report -> !report.at().isBefore(page.model().createdAt())).toList(),
-                            api.clock().instant())
-                    .with(rates.of(page.model(), api.clock().instant())).with(new Renames(log));
+            Names names = history.names(model);
+            return versions(page.with(names, new Renames(log)), newest(model))
+                    .with(history.reports(names, MANY), api.clock().instant())
+                    .with(rates.of(page.model(), names, api.clock().instant()));
         } catch (ColdStoreFault away) {
             return versions(page, new Found<>(List.of(), Optional.empty()))
                     .withoutLog(String.valueOf(away.getMessage()));
@@ -329,7 +382,8 @@ public final class ConsoleResource implements Resource {
                         .distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
                         .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
-                        .map(new VersionEntries(state)::of).toList(),
+                        .map(new VersionEntries(state)::of)
+                        .map(entry -> ModelPage.followed(state, entry, page.past().names())).toList(),
                 newest.next().isPresent())).join().value();
     }
 
@@ -347,15 +401,37 @@ public final class ConsoleResource implements Resource {
         Search wanted = wanted(context, "/console/rollouts", RolloutList.FIELDS);
         return new Draft<>("rollouts", "Rollouts", "rollouts",
                 (state, layout) -> Optional.of(RolloutList.of(state, wanted, layout)),
-                page -> page.filled(search, api.store()));
+                page -> {
+                    Optional<Names> names = names(wanted);
+                    return page.following(names).filled(JoinedSearch.following(search, former(names, wanted)),
+                            api.store());
+                });
+    }
+
+    /** Of the model that the search names; none while old audit entries cannot be read. */
+    private Optional<Names> names(Search wanted) {
+        try {
+            return wanted.get("model").map(ModelName::of).map(history::names);
+        } catch (ColdStoreFault _) {
+            return Optional.empty();
+        }
+    }
+
+    /** What the model or the version that the search names was called before. */
+    private List<Names.Former> former(Optional<Names> names, Search wanted) {
+        return names.map(known -> wanted.get("version")
+                .flatMap(version -> read(state -> state.get(Table.VERSIONS, Table.key(known.model(), version))))
+                .map(known::former).orElseGet(known::former)).orElse(List.of());
     }
 
     private Draft<PageLayout> audit(RoutingContext context) {
         Search wanted = wanted(context, "/console/audit", AuditPage.FIELDS);
-        AuditSearch.Query query = AuditPage.query(wanted);
+        AuditSearch.Query query = AuditPage.query(wanted, api.clock().instant());
         return new Draft<>("audit", "Audit log", "audit", (state, layout) -> Optional.of(layout), layout -> {
-            AuditSearch.Page found = search.find(query);
-            return new AuditPage(layout, wanted, lines(found), found.next().map(wanted::next));
+            List<Names.Former> former = former(names(wanted), wanted);
+            AuditSearch.Page found = AuditPage
+                    .withApprovals(JoinedSearch.following(search, former), wanted, api.store()).find(query);
+            return new AuditPage(layout, wanted, lines(found), found.next().map(wanted::next), former);
         });
     }
 
@@ -368,6 +444,16 @@ public final class ConsoleResource implements Resource {
                     return new EntryPage(layout, line(EntryRecord.of(index, bytes)),
                             new String(bytes, StandardCharsets.UTF_8));
                 });
+    }
+
+    /** The bytes that an entry's receipt proves. */
+    private Future<Answer> entryFile(Call call) {
+        long index = call.path("index", Long::parseLong);
+        if (index < 0 || index >= api.store().audit().size()) {
+            throw Problems.missing("audit entry " + index).asException();
+        }
+        return call.search(
+                () -> Answer.bytes("application/octet-stream", api.store().audit().entries(index, 1).getFirst()));
     }
 
     @Override

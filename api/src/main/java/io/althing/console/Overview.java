@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.answer.Need;
 import io.althing.console.cluster.AgentNews;
 import io.althing.console.cluster.ClusterPage;
 import io.althing.console.layout.PageLayout;
@@ -10,6 +11,8 @@ import io.althing.console.rollout.Journey;
 import io.althing.console.rollout.PastRollouts;
 import io.althing.console.rollout.Promotion;
 import io.althing.console.rollout.RolloutList;
+import io.althing.console.rollout.RolloutPage;
+import io.althing.history.RollbackReport;
 import io.althing.registry.Alarm;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
@@ -22,6 +25,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.region.RegionAgents;
+import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.region.Regions;
@@ -37,11 +41,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The first page: what needs a person, what each region serves, and what is under way. */
+/** The first page: what needs a person, what was rolled back, what each region serves, and what is under way. */
 public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes, List<Lane> lanes,
-        List<Journey> rollouts, boolean models,
-        List<StoryLine> latest) {
+        List<Journey> rollouts, boolean models, List<StoryLine> latest, List<RolloutPage> cards,
+        List<RollbackReport> rollbacks) {
+    /** So many needs are shown unfolded. */
+    public static final int NEEDS = 6;
+    private static final int CARDS = 4;
+    private static final int MODELS = 5;
+
     public Overview {
+        cards = List.copyOf(cards);
+        rollbacks = List.copyOf(rollbacks);
         needs = List.copyOf(needs);
         freezes = List.copyOf(freezes);
         lanes = List.copyOf(lanes);
@@ -62,9 +73,6 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         }
     }
 
-    /** Something that waits for a person. */
-    public record Need(String words, String link) {}
-
     /**
      * What a region serves.
      *
@@ -76,6 +84,26 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         public Lane {
             serving = List.copyOf(serving);
         }
+
+        /** All of a few models. Of many, the first of those that are in trouble or have a canary. */
+        public List<Serving> shown() {
+            return serving.size() <= MODELS
+                    ? serving
+                    : serving.stream().filter(each -> !each.quiet())
+                            .sorted(Comparator.comparing((Serving each) -> each.lingering().isEmpty())
+                                    .thenComparing(each -> each.trouble().isEmpty()))
+                            .limit(MODELS).toList();
+        }
+
+        /** How many models are not {@link #shown}, in words; empty if all are. */
+        public String rest() {
+            int rest = serving.size() - shown().size();
+            long quiet = serving.stream().filter(Serving::quiet).count();
+            return rest == 0
+                    ? ""
+                    : rest + (rest < serving.size() ? " more" : "") + (rest == 1 ? " model, " : " models, ")
+                            + (quiet == rest ? "all" : quiet) + " without a canary or a fault";
+        }
     }
 
     /**
@@ -84,14 +112,21 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
      * @param canary the version on trial and its share; empty if there is none
      * @param share of users who get its answers, in basis points; a bandit's ceiling
      * @param trouble what is wrong there; empty if all is well
+     * @param lingering the versions that were taken back and that its users may still get; empty if there are none
+     * @param nextStep what to do about those
      */
-    public record Serving(String model, String stable, String canary, int share, String trouble) {
+    public record Serving(String model, String stable, String canary, int share, String trouble, String lingering,
+            String nextStep) {
+        private boolean quiet() {
+            return canary.isEmpty() && trouble.isEmpty();
+        }
+
         private Serving with(List<AgentNews> agents) {
             Stream<String> news = agents.stream().flatMap(agent -> agent.withoutCanary(model).stream())
                     .filter(words -> !canary.isEmpty()
                             || !(trouble.isEmpty() || words.endsWith(" " + stable + " now")));
             return new Serving(model, stable, canary, share, Stream.concat(Stream.of(trouble), news)
-                    .filter(words -> !words.isEmpty()).collect(Collectors.joining("; ")));
+                    .filter(words -> !words.isEmpty()).collect(Collectors.joining("; ")), lingering, nextStep);
         }
     }
 
@@ -104,9 +139,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 .map(region -> lane(state, region, leader, targets, past))
                 .toList();
         List<Need> needs = new ArrayList<>();
-        Alarm.open(state).forEach(
-                alarm -> needs.add(new Need(alarm.words() + ". If that is the new normal: althing alarm accept "
-                        + alarm.model() + " --reason TEXT", "/console/models/" + alarm.model())));
+        targets.stream().filter(target -> target.stable().isPresent() || !target.lingering().isEmpty())
+                .map(ServingTarget::region).distinct().sorted().filter(region -> Presence.present(state, region))
+                .forEach(region -> layout.agents().silence(region).ifPresent(needs::add));
+        Alarm.open(state).stream().map(Need::of).forEach(needs::add);
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
         List<Rollout> shown = Rollout.current(state)
@@ -125,7 +161,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
             unrecovered(state, rollout).ifPresent(needs::add);
             if (!rollout.ended(state)) {
                 cutShort(state, past, rollout).forEach(needs::add);
-                journeys.add(Journey.of(state, rollout, now));
+                journeys.add(Journey.of(state, rollout, now, layout.agents()));
             }
         }
         targets.stream()
@@ -141,7 +177,22 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         return new Overview(layout, needs.stream().distinct().toList(),
                 Freeze.active(state, now.time()).stream().map(freeze -> Frozen.of(state, freeze, journeys)).toList(),
                 lanes,
-                journeys, !state.range(Table.MODELS, "", Optional.empty(), 1).isEmpty(), List.of());
+                journeys, !state.range(Table.MODELS, "", Optional.empty(), 1).isEmpty(), List.of(), List.of(),
+                List.of());
+    }
+
+    /** A copy with the cards of the first rollouts, beginning with those that need a person. */
+    public Overview withCards(RegistryState state) {
+        Set<String> needed = needs.stream().map(Need::link).collect(Collectors.toSet());
+        return new Overview(layout, needs, freezes, lanes, rollouts, models, latest,
+                rollouts.stream().map(journey -> journey.rollout().id())
+                        .sorted(Comparator.comparing(id -> !needed.contains("/console/rollouts/" + id))).limit(CARDS)
+                        .flatMap(id -> RolloutPage.of(state, id, layout).stream()).toList(),
+                rollbacks);
+    }
+
+    public Overview withRollbacks(List<RollbackReport> newest) {
+        return new Overview(layout, needs, freezes, lanes, rollouts, models, latest, cards, newest);
     }
 
     public Overview with(List<JsonNode> agents, List<StoryLine> happened) {
@@ -156,7 +207,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                         lane.agents(),
                         lane.serving().stream().map(target -> target.with(news(agents, lane.region()))).toList()))
                         .toList(),
-                rollouts, models, happened);
+                rollouts, models, happened, cards, rollbacks);
     }
 
     /** A copy in which a region's health begins with its nodes that are in trouble and its silent agents. */
@@ -173,7 +224,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                             .filter(words -> !words.isEmpty())
                             .collect(Collectors.joining("; ")),
                     lane.agents(), lane.serving());
-        }).toList(), rollouts, models, latest);
+        }).toList(), rollouts, models, latest, cards, rollbacks);
     }
 
     private static List<AgentNews> news(List<JsonNode> agents, String region) {

@@ -1,5 +1,7 @@
 package io.althing.console;
 
+import io.althing.console.cluster.NodeWatch;
+import io.althing.console.layout.AgentReports;
 import io.althing.console.layout.Nothing;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
@@ -10,6 +12,7 @@ import io.althing.http.Problem;
 import io.althing.http.ProblemException;
 import io.althing.http.Routes;
 import io.althing.page.Page;
+import io.althing.registry.HowTo;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.values.Actor;
@@ -28,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,10 +54,12 @@ final class PageServer {
 
     private final ApiContext api;
     private final AgentPages agents;
+    private final NodeWatch nodes;
     private final Renames renames;
     private final SharedPages shared = new SharedPages();
 
-    PageServer(ApiContext api, AgentPages agents, Renames renames) {
+    PageServer(ApiContext api, AgentPages agents, NodeWatch nodes, Renames renames) {
+        this.nodes = nodes;
         this.renames = renames;
         this.api = api;
         this.agents = agents;
@@ -129,7 +135,7 @@ final class PageServer {
         Context loop = context.vertx().getOrCreateContext();
         // nobody approves their own request, or twice; a refusal for want of rights names its reader
         boolean personal = actor.limits().isPresent() || draft.template().equals("edit")
-                || (draft.template().equals("rollout") && layout.has(Actor.Role.APPROVER));
+                || (Set.of("rollout", "overview").contains(draft.template()) && layout.has(Actor.Role.APPROVER));
         String key = context.request().uri() + " " + actor.roles() + actor.limits() + (personal ? actor.people() : "")
                 + layout.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
                 + api.clock().instant().getEpochSecond() / RENEWED;
@@ -169,9 +175,14 @@ final class PageServer {
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
     private <T> Optional<String> made(Draft<T> draft, PageLayout layout) {
+        AgentReports reports = agents.reports();
         try {
-            return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, layout)).join().value()
-                    .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
+            return HowTo.withButtons(() -> api.store()
+                    .read(new Consistency.Local(),
+                            state -> HowTo.withButtons(() -> draft.state().apply(state,
+                                    layout.with(reports, nodes.consoles(state.all(Table.MEMBERS, ""))))))
+                    .join().value().map(draft.rest())
+                    .map(page -> Page.of("console/" + draft.template() + ".jte", page)));
         } catch (ColdStoreFault away) {
             return Optional.of(Page.of("console/unread.jte",
                     new Nothing(layout, String.valueOf(away.getMessage()), Optional.empty())));

@@ -1,6 +1,6 @@
 package io.althing.console;
 
-import io.althing.console.Overview.Need;
+import io.althing.answer.Need;
 import io.althing.console.Overview.Serving;
 import io.althing.console.rollout.CanaryWords;
 import io.althing.console.rollout.PastRollouts;
@@ -8,6 +8,7 @@ import io.althing.console.rollout.RolloutList;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
+import io.althing.registry.HowTo;
 import io.althing.registry.Leftover;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -27,6 +28,7 @@ import io.althing.registry.values.VersionId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What the overview says of one model in one region. */
 record TargetSummary(RegistryState state, ServingTarget target, PastRollouts past) {
@@ -67,8 +69,8 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
             VersionId meant = skipped.get().version();
             words = " went back to " + target.model() + " " + CanaryWords.target(state, target)
                     + ", because it could not serve " + meant
-                    + ": " + skipped.get().why() + ". Once that is mended: althing rollout start " + target.model()
-                    + " " + meant + " --regions " + target.region();
+                    + ": " + skipped.get().why() + ". Once that is mended: "
+                    + HowTo.start(target.model(), meant, List.of(target.region()));
         }
         return words.isEmpty()
                 ? Optional.empty()
@@ -151,7 +153,12 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
                 target.canary().map(canary -> canary.version() + " · " + CanaryWords.share(state, target)).orElse(""),
-                target.canary().map(CanaryShare::live).orElse(0), trouble);
+                target.canary().map(CanaryShare::live).orElse(0), trouble,
+                (target.confirmed() ? List.<VersionId>of() : takenBack(latest())).stream().map(VersionId::value)
+                        .collect(Collectors.joining(" or ")),
+                fault().isPresent()
+                        ? "Mend that, or stop serving there"
+                        : "If this lasts, restore the region's link or start its agent; until then, send its users to another region");
     }
 
     /** A region that is to serve nothing keeps the fault of its target before, which is over once it has confirmed a person's stop. */

@@ -13,6 +13,7 @@ import io.althing.registry.region.Genesis;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.search.AuditSearch;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
@@ -20,7 +21,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,6 +98,80 @@ public final class History {
                 .toList();
     }
 
+    /**
+     * A rollout's past.
+     *
+     * @param story as {@link #story} gives it
+     */
+    public record Past(List<LogEntry> story, Optional<RollbackReport> rollback) {}
+
+    public Past past(RolloutRows rows) {
+        Rollout rollout = rows.rollout();
+        List<LogEntry> named = named(rollout);
+        List<LogEntry> since = since(rollout, named);
+        List<LogEntry> story = Story.of(rollout, named, since);
+        return new Past(story, Postmortem.rollback(rows, story,
+                Periods.all(rollout.model(), withRemovals(since), rollouts(since)), clock.instant()));
+    }
+
+    /** What the model and its versions were called before; nothing for a name that no model has now. */
+    public Names names(ModelName model) {
+        return read(state -> state.get(Table.MODELS, model.value())).map(row -> Names.of(log, row))
+                .orElseGet(() -> Names.none(model));
+    }
+
+    /** The reports under each name that the model has had, oldest first, and with the names that its versions have now. */
+    public List<Happened.Dated> reports(Names names, int most) {
+        Stream<Happened.Dated> former = names.former().reversed().stream()
+                .flatMap(name -> reports(name.model(), most).stream().filter(report -> name.includes(report.at())));
+        return Stream
+                .concat(former,
+                        reports(names.model(), most).stream()
+                                .filter(report -> !report.at().isBefore(names.createdAt())))
+                .map(report -> report.event() instanceof Event.ActualReported e
+                        ? new Happened.Dated(report.at(), named(e, names, report.at()))
+                        : report)
+                .toList();
+    }
+
+    private static Event named(Event.ActualReported report, Names names, Instant at) {
+        ServingTarget.Actual actual = report.actual();
+        UnaryOperator<VersionId> now = then -> names.present(then, at).orElse(then);
+        return new Event.ActualReported(names.model(), report.region(), new ServingTarget.Actual(actual.index(),
+                actual.stable().map(now), actual.canary().map(now), actual.weightBasisPoints(), actual.at()),
+                report.signature());
+    }
+
+    /** Which versions regions served at that instant, whatever they and the model were called then. */
+    public List<Period> periods(Names names, Instant at) {
+        return periods(names.at(at), at).stream().map(period -> period.named(names)).toList();
+    }
+
+    /** The periods under each name that the model has had, newest first. */
+    public List<Period> periods(Names names, Predicate<List<Period>> enough) {
+        UnaryOperator<List<Period>> named = then -> then.stream().map(period -> period.named(names)).toList();
+        List<Period> all = new ArrayList<>(
+                named.apply(periods(names.model(), newest -> enough.test(named.apply(newest)))));
+        for (Names.Former name : names.former()) {
+            if (!enough.test(all)) {
+                named.apply(periods(name.model(), _ -> false)).stream().filter(period -> name.includes(period.from()))
+                        .forEach(all::add);
+            }
+        }
+        return all;
+    }
+
+    /** The entry in which the region reported what it served at that instant of the period. */
+    public Optional<LogEntry> report(Names names, Period period, Instant at) {
+        return new RegionLog(log, names.at(at), period.region()).telling(at, period.auditIndex());
+    }
+
+    /** The entries in which people approved the rollout or its full promotion, oldest first. */
+    public List<LogEntry> approvals(RolloutId rollout) {
+        return log.all(EntryFilter.ALL.with(EntryField.ROLLOUT, rollout.value()),
+                List.of(Event.RolloutApproved.class, Event.UrgencyApproved.class));
+    }
+
     /** All that is known of a rollout. */
     public Postmortem postmortem(RolloutRows rows) {
         Rollout rollout = rows.rollout();
@@ -153,8 +231,23 @@ public final class History {
      * @param model empty for all models
      */
     public List<SuccessRate> success(Optional<ModelName> model, Instant since) {
-        EntryFilter filter = model.map(History::of).orElse(EntryFilter.ALL).between(Optional.of(since),
-                Optional.empty());
+        return success(model, since, Optional.empty());
+    }
+
+    /** The same under each name that a model has had. */
+    public List<SuccessRate> success(Names names, Instant since) {
+        Map<Optional<Region>, SuccessRate> all = new LinkedHashMap<>();
+        Stream.concat(success(Optional.of(names.model()), since).stream(),
+                names.former().stream().filter(name -> name.until().isAfter(since))
+                        .flatMap(
+                                name -> success(Optional.of(name.model()), Collections.max(List.of(since, name.from())),
+                                        Optional.of(name.until().plusMillis(1))).stream()))
+                .forEach(rate -> all.merge(rate.region(), rate.of(names.model()), SuccessRate::plus));
+        return List.copyOf(all.values());
+    }
+
+    private List<SuccessRate> success(Optional<ModelName> model, Instant since, Optional<Instant> until) {
+        EntryFilter filter = model.map(History::of).orElse(EntryFilter.ALL).between(Optional.of(since), until);
         List<SuccessRates.Ended> rollouts = ended(filter);
         List<LogEntry> entries = log.all(filter, List.of(Event.RegionRolledBack.class, Event.ModelRolledBack.class,
                 Event.RollbackVoteSettled.class, Event.RegionRecovery.class));

@@ -22,6 +22,7 @@ public final class Markdown {
 
     private void write(Postmortem p) {
         out.append("# Postmortem: ").append(plain(p.rollout().model() + " " + p.rollout().version())).append("\n\n");
+        p.rollback().ifPresent(words -> out.append(plain(words)).append(".\n\n"));
         p.summary().forEach(sentence -> out.append(plain(sentence)).append(".\n"));
         heading("Who");
         out.append("- Requested by ").append(plain(People.requester(p.rollout()))).append('\n');

@@ -33,6 +33,12 @@ public record Period(Region region, VersionId version, int weightBasisPoints, in
                 requestedBy, approvedBy, auditIndex);
     }
 
+    /** A copy with the name that the version has now. */
+    Period named(Names names) {
+        return new Period(region, names.present(version, from).orElse(version), weightBasisPoints,
+                highestWeightBasisPoints, from, to, why, rollout, requestedBy, approvedBy, auditIndex);
+    }
+
     Period until(Instant end) {
         return new Period(region, version, weightBasisPoints, highestWeightBasisPoints, from, Optional.of(end), why,
                 rollout, requestedBy, approvedBy, auditIndex);

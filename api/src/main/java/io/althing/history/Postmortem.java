@@ -2,6 +2,7 @@ package io.althing.history;
 
 import io.althing.page.People;
 import io.althing.page.Words;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
@@ -28,12 +29,14 @@ import java.util.stream.Stream;
  * do better.
  *
  * @param ended whether the rollout has ended; if not, this is what is known so far
+ * @param rollback the {@link RollbackReport} in words; empty if the version was not rolled back
  * @param summary in sentences
  * @param decidedBy who or what decided how it ended
  * @param exposure what users got of the version; empty if no region served it
  * @param difference in what the version differs from the one before
  */
-public record Postmortem(Rollout rollout, boolean ended, List<String> summary, Optional<String> decidedBy,
+public record Postmortem(Rollout rollout, boolean ended, Optional<String> rollback, List<String> summary,
+        Optional<String> decidedBy,
         Optional<Exposure> exposure, List<Part> regions, Optional<Difference> difference, List<Suggestion> suggestions,
         List<Happened> timeline) {
     public Postmortem {
@@ -67,10 +70,12 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
      * The rollout in one region.
      *
      * @param outcome where it came to there, and {@code why}
+     * @param users how many at least got the version, by those figures
      * @param metrics the figures that the region reported last, in a step it passed or in its vote
      * @param vote what it said in the latest rollback vote
      */
-    public record Part(Region region, String outcome, String why, Optional<Exposure> exposure, List<Metric> metrics,
+    public record Part(Region region, String outcome, String why, Optional<Exposure> exposure, long users,
+            List<Metric> metrics,
             Optional<Voted> vote) {
         public Part {
             metrics = List.copyOf(metrics);
@@ -103,8 +108,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
     static Postmortem of(RolloutRows rows, List<LogEntry> story, List<Period> served, List<LogEntry> failures,
             Instant now) {
         Rollout rollout = rows.rollout();
-        List<Period> periods = served.stream().filter(period -> period.rollout().equals(Optional.of(rollout.id()))
-                && !rows.hadBefore().contains(period.region())).toList();
+        List<Period> periods = brought(rows, served);
         Optional<Exposure> exposure = Exposure.of(periods, now);
         boolean ended = rollout.ended(rows.parts());
         List<Part> parts = rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList();
@@ -113,9 +117,21 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         List<String> summary = Stream.of(course(rollout, ended, story), users(rows, ended, story, exposure, parts),
                 parts.stream().flatMap(part -> bandit(rows, part).stream()), returned(rows, served, now).stream(),
                 story.stream().flatMap(entry -> takenBack(rollout, entry, own, served))).flatMap(each -> each).toList();
-        return new Postmortem(rollout, ended, summary, decision(story).map(Postmortem::decider), exposure, parts,
-                rows.difference(),
+        return new Postmortem(rollout, ended, rollback(rows, story, served, now).map(RollbackReport::words), summary,
+                decision(story).map(Postmortem::decider), exposure, parts, rows.difference(),
                 Suggestions.of(rows, story, failures), story.stream().map(Happened::of).toList());
+    }
+
+    /** With the arguments of {@link #of}. */
+    static Optional<RollbackReport> rollback(RolloutRows rows, List<LogEntry> story, List<Period> served, Instant now) {
+        List<Period> periods = brought(rows, served);
+        return RollbackReport.of(rows, story,
+                rows.parts().stream().map(part -> part(rows, part, story, periods, now)).toList(), periods, now);
+    }
+
+    private static List<Period> brought(RolloutRows rows, List<Period> served) {
+        return served.stream().filter(period -> period.rollout().equals(Optional.of(rows.rollout().id()))
+                && !rows.hadBefore().contains(period.region())).toList();
     }
 
     private static Stream<String> course(Rollout rollout, boolean ended, List<LogEntry> story) {
@@ -281,9 +297,26 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 && periods.stream().anyMatch(period -> period.region().equals(region) && period.to().isEmpty());
         return new Part(region, Words.phase(rows.rollout(), part),
                 why + (lingers ? "; by its last report it still serves " + rows.rollout().version() : ""),
-                Exposure.of(periods.stream().filter(period -> period.region().equals(region)).toList(), now), metrics,
+                Exposure.of(periods.stream().filter(period -> period.region().equals(region)).toList(), now),
+                reached(region, story), metrics,
                 rows.votes().stream().filter(vote -> vote.region().equals(region)).findFirst()
                         .map(vote -> new Voted(vote.choice(), vote.basis())));
+    }
+
+    /** The evidence also counts users whose requests were only copied to the version. */
+    private static long reached(Region region, List<LogEntry> story) {
+        long counted = 0;
+        long copied = 0;
+        boolean copies = false;
+        for (Event event : story.stream().flatMap(entry -> entry.events().stream()).toList()) {
+            if (event instanceof Event.TargetChanged target && target.region().equals(region)) {
+                copies = target.canary().map(CanaryShare::mirrored).orElse(copies);
+            }
+            counted = evidence(event, region).flatMap(evidence -> evidence.metrics().stream())
+                    .mapToLong(metric -> metric.canary().trials()).reduce(counted, Math::max);
+            copied = copies ? counted : copied;
+        }
+        return counted - copied;
     }
 
     private static Stream<RegionEvidence> evidence(Event event, Region region) {

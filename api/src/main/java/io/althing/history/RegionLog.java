@@ -77,6 +77,19 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
                 .filter(actual -> Periods.shares(actual).containsKey(version)).isPresent();
     }
 
+    /**
+     * The entry of its report on that instant: the last one that had taken effect by then, which may have come later.
+     *
+     * @param after the audit entry that the report must follow
+     */
+    Optional<LogEntry> telling(Instant at, long after) {
+        Optional<LogEntry> late = reports(
+                log.oldest(between(Optional.of(at), Optional.empty()), Event.ActualReported.class))
+                .takeWhile(entry -> !report(entry).orElseThrow().at().isAfter(at)).reduce((_, later) -> later);
+        return late.or(() -> reports(log.newest(between(Optional.empty(), Optional.of(at)), Event.ActualReported.class))
+                .findFirst()).filter(entry -> entry.auditIndex() > after);
+    }
+
     /** The entry of its last report up to this place in the audit log. */
     Optional<LogEntry> lastReport(long auditIndex) {
         return reports(log.upTo(auditIndex, between(Optional.empty(), Optional.empty()), Event.ActualReported.class))

@@ -23,6 +23,14 @@ public record SuccessRate(ModelName model, Optional<Region> region, Rate rollout
         return new SuccessRate(model, region, rollouts.beside(ROLLOUTS), rollbacks.beside(ROLLBACKS));
     }
 
+    SuccessRate of(ModelName renamed) {
+        return new SuccessRate(renamed, region, rollouts, rollbacks);
+    }
+
+    SuccessRate plus(SuccessRate other) {
+        return of(model, region, rollouts.plus(other.rollouts), rollbacks.plus(other.rollbacks));
+    }
+
     /** Whether a rate reaches its aim. */
     public enum Verdict {
         MET, MISSED,
@@ -37,6 +45,10 @@ public record SuccessRate(ModelName model, Optional<Region> region, Rate rollout
      * @param aimPercent the aim
      */
     public record Rate(long good, long all, BigDecimal aimPercent, Verdict verdict) {
+        private Count plus(Rate other) {
+            return new Count(good + other.good, all + other.all);
+        }
+
         /** The cases, and what they say of the aim. */
         public String words() {
             if (all == 0) {

@@ -8,13 +8,13 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.TagText;
 import io.althing.registry.VersionRef;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.Texts;
 import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -29,6 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,11 +38,25 @@ public final class Words {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    private static final int LONGEST_TEXT = 120;
+
     private Words() {}
 
     /** A constant such as {@code ROLLED_BACK} as "rolled back". */
     public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /**
+     * A rollout's state, unless a freeze holds it up.
+     *
+     * @param open its regions that have steps left, and {@code frozen} whether a freeze holds one
+     */
+    public static String state(Rollout.State state, List<Region> open, Predicate<Region> frozen) {
+        List<Region> held = open.stream().filter(frozen).toList();
+        return state != Rollout.State.RUNNING || held.isEmpty()
+                ? of(state)
+                : "frozen" + (held.equals(open) ? "" : in(held));
     }
 
     /** Where a region stands. Nothing is rolled back where the rollout had not begun, unless the region had the version before. */
@@ -118,6 +133,14 @@ public final class Words {
                         + (keys.size() > 10 ? ", …" : "");
     }
 
+    private static String description(String text) {
+        return text.isEmpty() ? "its description is removed" : "its description is \"" + brief(text) + "\"";
+    }
+
+    private static String brief(String text) {
+        return text.length() > LONGEST_TEXT ? Texts.beginning(text, LONGEST_TEXT) + "…" : text;
+    }
+
     private static String objections(PolicySet.PolicyVote vote) {
         return vote.objections().stream()
                 .map(each -> each.field() + " of " + each.region() + " is " + each.value() + " (" + each.bound() + ")")
@@ -138,7 +161,7 @@ public final class Words {
         List<String> lines = new ArrayList<>();
         events.stream().filter(event -> !mirrors(event, events)).forEach(event -> sentence.apply(event)
                 .map(words -> event instanceof Event.RollbackVoteSettled || event instanceof Event.OfNode
-                        || event instanceof Event.TagSet
+                        || event instanceof Event.TagSet || event instanceof Event.VersionTagged
                                 ? words
                                 : unsaid(words, lines))
                 .ifPresent(words -> lines.add(label.apply(event) + words)));
@@ -227,7 +250,8 @@ public final class Words {
         for (int at = words.indexOf(": "); at >= 0; at = words.indexOf(": ", at + 1)) {
             String reason = words.substring(at);
             boolean afterName = words.indexOf(' ') > at;
-            if (!afterName && before.stream().anyMatch(line -> line.endsWith(reason))) {
+            boolean inBrackets = words.lastIndexOf('(', at) > words.lastIndexOf(')', at);
+            if (!afterName && !inBrackets && before.stream().anyMatch(line -> line.endsWith(reason))) {
                 return words.substring(0, at);
             }
         }
@@ -360,14 +384,17 @@ public final class Words {
             case Event.SegmentDeleted e -> Optional.of("segment " + e.name() + " of " + e.model() + " deleted");
             case Event.ModelTitled e -> Optional.of("model " + e.model() + " is called " + e.title());
             case Event.ModelEdited e -> Optional.of("model " + e.model() + " edited"
+                    + e.description().map(text -> "; " + description(text)).orElse("")
                     + e.owner().map(owner -> "; its owner is " + owner).orElse(""));
             case Event.ModelRenamed e -> Optional.of("model " + e.model() + " renamed to " + e.to());
             case Event.ModelDeleted e -> Optional.of("model " + e.model() + " deleted" + because(e.reason()));
             case Event.CatalogTidied _ -> Optional.of("rows of a renamed or deleted model tidied");
             case Event.OriginRecorded e -> Optional.empty();
-            case Event.VersionDescribed e -> Optional.of(e.model() + " " + e.version() + " has a new description");
+            case Event.VersionDescribed e ->
+                Optional.of(e.model() + " " + e.version() + " edited; " + description(e.description()));
             case Event.VersionTagged e -> Optional.of(e.model() + " " + e.version()
-                    + tags("has the new tags ", e.tags().stream().map(TagText.Recorded::key).toList())
+                    + tags("has the new tags ", e.tags().stream()
+                            .map(tag -> tag.key() + tag.value().map(value -> "=" + brief(value)).orElse("")).toList())
                     + (e.tags().isEmpty() || e.deleted().isEmpty() ? "" : " and")
                     + tags("has lost the tags ", e.deleted()));
             case Event.StageDeclared e -> Optional.of(e.model() + " " + e.version() + " has the declared stage "

@@ -79,13 +79,16 @@ function replace(fresh) {
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
   const changed = input => touched.has(input.form?.action)
     || (input.options ? !input.selectedOptions[0]?.defaultSelected : input.value !== input.defaultValue);
-  const typed = new Map([...fresh.querySelectorAll('input, select'), ...[...content.querySelectorAll('input, select')].filter(changed)]
+  const FIELDS = 'input:not([type=checkbox]), select';
+  const ticked = [...content.querySelectorAll('[type=checkbox]:checked')].map(box => box.value);
+  const typed = new Map([...fresh.querySelectorAll(FIELDS), ...[...content.querySelectorAll(FIELDS)].filter(changed)]
     .map(input => [input.name, input.value]));
   const focused = document.activeElement;
   const {top} = focused.getBoundingClientRect();
   patch(content, fresh);
+  for (const box of content.querySelectorAll('[type=checkbox]')) box.checked = ticked.includes(box.value);
   // a day that is half typed has no value, and setting that would empty it
-  for (const input of content.querySelectorAll('input, select')) {
+  for (const input of content.querySelectorAll(FIELDS)) {
     const value = typed.get(input.name) ?? input.value;
     if (value !== input.value && (!input.options || [...input.options].some(option => option.value === value))) input.value = value;
   }
@@ -154,7 +157,7 @@ async function show() {
         : `This node has not answered since ${when(new Date(answered))}. What you see may be old: open the console of another region.`;
     // screen readers say each change, and a refusal may name a new time or request each second
     if ((silence.hidden || !silence.textContent.startsWith(words)) && Math.abs(Date.now() - answered) > 2 * PAUSE) {
-      silence.textContent = words + (refusal ?? '');
+      silence.replaceChildren(words + (refusal ?? ''), document.querySelector('footer .consoles')?.cloneNode(true) ?? '');
       silence.hidden = false;
     }
   } finally {
@@ -166,7 +169,10 @@ async function show() {
 // A dialog covers the bands, and keeps its old text when the node is back.
 function warnInDialog() {
   const old = dialog.querySelector('#ask-old');
-  const band = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim().replace(/ for at least .*?\. /, '. ');
+  const source = (silence.hidden ? content.querySelector('#cut-off') : silence).cloneNode(true);
+  source.querySelector('.consoles')?.remove();
+  const band = source.textContent.trim().replace(/ for at least .*?\. /, '. ');
+  if (band || !dialog.open) dialog.querySelector('#ask-consoles').hidden = !band;
   old.hidden = !band && (old.hidden || !dialog.open);
   const words = band || 'This dialog may describe an earlier state. Close it to see the present one.';
   // screen readers say each change
@@ -198,7 +204,18 @@ let endsInDialog;
 // the page as the node last made it for the open dialog, behind which the shown one stands still
 let lastPage;
 
-const previewIn = (page, {post, body}) => page?.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
+const buttonIn = (page, {post, body}) => page?.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset;
+const offersOf = button => JSON.parse(button?.offers ?? '{}');
+// the version that the open dialog of an emergency rollback names
+let meant;
+
+// What a dialog that names `shown` is to say and offer by now. Once that version is gone, the one in its place may well be good.
+function outlook(button, shown) {
+  const offers = offersOf(button);
+  return shown && offers.means && offers.means !== shown && !offers.served.includes(shown)
+    ? {what: `${shown} is not served any more. If another version does harm, press "Roll back" beside it.`, offers: {...offers, means: undefined, choose: true}}
+    : {what: button?.what, offers};
+}
 
 // The page may have stood still, behind another dialog or in a hidden tab. Other buttons check that when they are confirmed.
 async function renewPreview({post, body}, request) {
@@ -206,16 +223,16 @@ async function renewPreview({post, body}, request) {
   const page = await pageNow(PATIENCE);
   if (!page?.querySelector('#ask') || sent !== request) return;
   lastPage = page;
-  const now = previewIn(page, {post, body});
+  const {what: now, offers} = outlook(buttonIn(page, {post, body}), meant);
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
-  if (named(now) && named(what.textContent) && named(now) !== named(what.textContent)) return;
+  if (offers.means && meant && offers.means !== meant) return;
   // a refusal gives way to a rollback of what may be somebody's fix, for which the typed reason was not meant
-  if (named(now) && !named(what.textContent)) {
+  if (offers.means && !meant) {
     dialog.querySelector('#ask-words').value = '';
-    fault.textContent = `By now this takes back ${named(now)}. If that version does harm, say why`;
+    fault.textContent = `By now this takes back ${offers.means}. If that version does harm, say why`;
   }
-  if (now !== what.textContent) offerVersions({what: now});
+  if (now !== what.textContent) offerVersions(offers);
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
 
@@ -243,9 +260,9 @@ function ask(button, reason = '') {
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
   offerOptions(button.dataset.options?.split(' ') ?? []);
-  offerVersions(button.dataset);
+  offerVersions(offersOf(button.dataset));
   shownEnds = endsInDialog = button.dataset.ends?.trim() ?? '';
-  dialog.querySelector('#ask-subject').textContent = subjectOf(button.dataset);
+  dialog.querySelector('#ask-subject').textContent = button.dataset.subject ?? subjectOf(button.dataset);
   warnInDialog();
   dialog.showModal();
   words.focus();
@@ -263,11 +280,7 @@ function subjectOf({version: path, post, body}) {
 const presentButtons = selector => [...(lastPage ?? content).querySelectorAll(selector)];
 const servedButtons = () => presentButtons('td .stop[data-post$="/rollback"]:not([data-beyond])');
 
-// The button for a version of which a refusal says that it is rolled back, but not quarantined.
-function quarantineButtons(refusal) {
-  return presentButtons('td button[data-post$="/rollback"]:not(.stop)')
-    .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
-}
+const quarantineButtons = version => presentButtons('td button[data-post$="/rollback"]:not(.stop)').filter(button => JSON.parse(button.dataset.body).version === version);
 
 // Copies of the buttons that stop the model only in these regions; without regions, of the one for all.
 function stopButtons(within) {
@@ -284,13 +297,13 @@ function stopOffer(within) {
 }
 
 // Where the node would not choose a version, each one that may be meant is a click away. So is the stop where there is no way back.
-function offerVersions({what = ''}) {
-  const [stop, regions] = what.match(/To serve nothing: althing model stop \S+(?: --regions (\S+))?/) ?? [];
-  dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
+function offerVersions({means, choose, quarantine, stop}) {
+  meant = means;
+  dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(quarantine), ...choose ? servedButtons() : []]
     .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
-  ...stop ? stopOffer(regions?.split(',')) : []);
+  ...stop ? stopOffer(stop.length ? stop : undefined) : []);
   const ok = dialog.querySelector('#ask-ok');
-  ok.hidden = isEmergency(pressed.dataset) && !named(what);
+  ok.hidden = isEmergency(pressed.dataset) && !means;
   if (ok.hidden && [ok, document.body].includes(document.activeElement)) dialog.querySelector('#ask-cancel').focus();
 }
 
@@ -389,28 +402,27 @@ async function unseenEnd({dataset: {post}}, body) {
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.
 async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
-  const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
+  const now = (await buttonNow(`[data-post="${button.dataset.post}"]`, 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
   const losses = words => words.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:/g)?.map(loss => loss.replace(/[.,;]$/, '')) ?? [];
   return losses(now).some(loss => !losses(shown).includes(loss)) ? `By now: ${now}` : undefined;
 }
 
 const isEmergency = ({post, body}) => post.endsWith('/rollback') && !JSON.parse(body).version;
-const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 
 // The newest version may by now be another, such as somebody's fix. It is urgent, so it waits only a moment for the page.
 // A node may be behind without knowing it, so the request always names a version that the reader has seen.
-async function unseenVersion({dataset: {post, body, what}}) {
-  if (!isEmergency({post, body})) return undefined;
-  const shown = named(dialog.querySelector('#ask-what').textContent);
-  const request = sent;
+async function unseenVersion({dataset}) {
+  if (!isEmergency(dataset)) return undefined;
+  const [shown, request] = [meant, sent];
   const page = await pageNow(shown ? 1000 : PATIENCE);
-  const fresh = previewIn(page, {post, body});
+  const fresh = buttonIn(page, dataset);
   if (fresh && sent === request) lastPage = page;
-  const now = fresh ?? previewIn(lastPage, {post, body});
-  if (named(now)) return named(now) === shown ? undefined : `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}`;
-  if (shown) return fresh && !sent.unsettled ? `This has changed since you opened the dialog. ${fresh}` : undefined;
-  return fresh ?? `This node does not say which version is the newest. ${now ?? what}`;
+  const {what, offers} = outlook(fresh ?? buttonIn(lastPage, dataset) ?? dataset, shown);
+  request.offers = offers;
+  if (offers.means) return offers.means === shown ? undefined : `By now this takes back ${offers.means}${shown ? `, not ${shown}` : ''}. ${what}`;
+  if (shown) return fresh && !sent.unsettled ? `This has changed since you opened the dialog. ${what}` : undefined;
+  return fresh ? what : `This node does not say which version is the newest. ${what}`;
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
@@ -460,7 +472,7 @@ async function send() {
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   const emergency = isEmergency(pressed.dataset);
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
-  const version = emergency && named(dialog.querySelector('#ask-what').textContent);
+  const version = emergency && meant;
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...options, ...field && {[field]: dialog.querySelector('#ask-words').value.trim()}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
@@ -480,10 +492,10 @@ async function send() {
     reopen();
     const what = dialog.querySelector('#ask-what');
     what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
-    offerVersions({what: what.textContent});
+    offerVersions(request.offers ?? {});
     const doubt = !sent.unsettled ? '' : version ? 'Your earlier try may have taken effect; then "Cancel" does not undo it. '
       : 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ';
-    fault.textContent = doubt + (!emergency || named(news) ? `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`
+    fault.textContent = doubt + (!emergency || meant ? `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`
       : `Nothing was sent${doubt && ' now'}${dialog.querySelector('#ask-versions > *') ? '. Choose one of the buttons above, or cancel' : ''}`);
     // screen readers announce only the alert
     fault.prepend(Object.assign(document.createElement('span'), {className: 'visually-hidden', textContent: `${news} `}));
@@ -526,7 +538,8 @@ async function send() {
       dialog.querySelector('#ask-options').hidden = dialog.querySelector('#ask-options [value=despiteQuarantine]').parentElement.hidden = false;
       fault.textContent = fault.textContent.replace('give --despite-quarantine and', 'tick "Despite its quarantine" and give');
     }
-    if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
+    if (!answer || answer.status >= 500) dialog.querySelector('#ask-consoles').hidden = false;
+    if (said?.rule === 'nothing-to-go-back-to') renewPreview(pressed.dataset, sent);
     if (emergency && said?.rule === 'rolled-back-already') {
       fault.textContent = fault.textContent.replace(/(\. If another version does harm|; to take ).*|$/, '. If another version does harm, cancel and press "Roll back" beside it');
       renewPreview(pressed.dataset, sent);
@@ -588,8 +601,7 @@ function takenBack(post, said, wanted, button) {
     return {result: 'The rollout is aborted.', asked};
   }
   if (act !== 'rollback') return undefined;
-  const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
-    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or the stop for that region on the model's page` : '';
+  const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, which has no other good version. Roll one out, or stop serving there` : '';
   // a version may have come back behind the dialog of its quarantine
   const moved = button.matches('.stop') ? '' : regions.filter(region => !unchanged.includes(region)).join(', ');
   const done = moved ? `quarantined, and rolled back in ${moved}, where it was served` : button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
@@ -751,6 +763,13 @@ document.addEventListener('click', async event => {
   if (button?.id === 'ask-ok' && event.detail > 1) event.preventDefault();
   if (button?.id === 'ask-cancel' && event.detail < 2) dialog.close();
   if (button && 'signOut' in button.dataset) signOut(button);
+  // the same page in another region
+  const other = event.target.closest('.consoles a');
+  if (other) Object.assign(other, {pathname: location.pathname, search: location.search});
+  if (button?.form?.id === 'compare') {
+    const models = new FormData(button.form).getAll('v').map(version => version.split('/')[0]);
+    button.setCustomValidity(models.length === 2 && models[0] === models[1] ? '' : 'Tick two versions of one model');
+  }
   if (button?.dataset.verify) {
     content.dataset.still = 'yes';
     const steps = document.querySelector('#verification');

@@ -229,7 +229,8 @@ class IndexTest {
             String order) {
         var search = new VersionSearch(Optional.ofNullable(model).map(ModelName::new), Optional.empty(), List.of(),
                 Set.of(), List.of(), List.of(),
-                new MadeOf(Optional.empty(), Optional.empty(), Optional.ofNullable(data).map(Sha256::of),
+                new MadeOf(Optional.empty(), Optional.empty(),
+                        Optional.ofNullable(data).map(Sha256::of).map(Sha256::value),
                         Optional.ofNullable(code)),
                 Period.ALWAYS, Order.of(order));
         pagesAreTheSame(VERSIONS / 4, (rows, after) -> search.page(rows, after, 20));

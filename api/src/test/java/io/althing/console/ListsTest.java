@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** "Models" and "Rollouts", as docs/guides/console.md describes them. */
 class ListsTest {
     private static final String FIRST = id(999);
-    private static final Pattern LINE = Pattern.compile("<tr><td><a href=\"/console/\\w+/([^\"]+)\"");
+    private static final Pattern LINE = Pattern
+            .compile("<tr><td>(?:<input [^>]+> )?<a href=\"/console/\\w+/([^\"]+)\"");
     private static final Pattern NEXT = Pattern
             .compile("href=\"([^\"]+)\">(More models|More versions|Older rollouts)<");
 
@@ -191,8 +192,7 @@ class ListsTest {
         for (String address : List.of("models", "models/digits", "rollouts?owner=bob", "rollouts?model=digits")) {
             assertThat(page("/console/" + address)).doesNotContain(FIRST, "What served where", "Success in the last");
         }
-        assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1",
-                "/console/rollouts?model=digits&amp;version=v1&amp;former=true");
+        assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1", FIRST);
         assertThat(page("/console/rollouts?model=figures")).doesNotContain("An earlier model");
         assertThat(page("/console/rollouts?model=digits")).contains("/console/rollouts?former=true&amp;model=digits");
         assertThat(listed("/console/rollouts?model=digits&version=v1&former=true")).containsExactly(FIRST);

@@ -53,11 +53,11 @@ class ManyModelsAndVersionsTest {
     }
 
     @Test
-    void the_version_that_is_served_stays_on_its_models_page_however_many_follow() throws IOException {
+    void the_version_that_is_served_stays_on_its_models_page_however_many_follow() {
         for (int i = 0; i <= 50; i++) {
             region.propose(Town.OPERATOR, Town.version(new VersionId("nightly-" + i)));
         }
-        assertThat(page("/console/models/digits")).doesNotContain("<b>nightly-0</b>")
+        assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).doesNotContain("<b>nightly-0</b>")
                 .containsSubsequence("<b>nightly-50</b>", "<b>nightly-1</b>", "<b>v1</b>", ">Roll back<", ">ap-south<");
     }
 

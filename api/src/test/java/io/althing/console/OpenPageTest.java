@@ -51,8 +51,8 @@ class OpenPageTest {
             assertThat(Stream.of("digits", "fraud")
                     .map(token -> region.anyone().with("Authorization", "Bearer " + token)
                             .with("Althing-Part", "content").get("/console/models/digits").body()
-                            .contains(" disabled")))
-                    .containsExactly(false, true);
+                            .contains(">Emergency rollback<")))
+                    .containsExactly(true, false);
         }
     }
 
@@ -70,10 +70,10 @@ class OpenPageTest {
             String page = "/console/rollouts/" + tabs.getFirst()
                     .post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}").json().getString("id");
             Reply requesters = tabs.getFirst().get(page);
-            assertThat(requesters.body()).containsPattern(" disabled[^>]*>Approve<")
+            assertThat(requesters.body()).doesNotContain(">Approve<")
                     .contains("Approval needs the role approver").doesNotContain("Steering");
             assertThat(tabs.getLast().with("If-None-Match", requesters.header("ETag").orElseThrow()).get(page).body())
-                    .contains(">Approve<").doesNotContain(" disabled", "needs the role");
+                    .contains(">Approve<").doesNotContain("needs the role");
             assertThat(region.as(Town.APPROVER).get(page).body())
                     .contains("Steering this rollout needs the role operator", "in at least one region");
             assertThat(region.as(Town.APPROVER).get("/console/models/digits").body())

@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.answer.Need;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.rollout.PastRollouts;
 import io.althing.registry.Town;
@@ -19,7 +20,7 @@ public abstract class OverviewSetUp {
     }
 
     public List<String> needs() {
-        return overview().needs().stream().map(Overview.Need::words).toList();
+        return overview().needs().stream().map(Need::words).toList();
     }
 
     void cannotServeV1(Region region) {

@@ -98,4 +98,11 @@ abstract class RollbackDialogSetUp {
                 state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow()
                 .names(version);
     }
+
+    /** v3 has been rolled back, and the regions serve v2 and v1, so that the emergency rollback names neither. */
+    void itIsUnclearWhichVersionIsMeant() {
+        Moves.rollOut(region, Town.V1, "[\"us-east\"]", Town.US, 4);
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
+    }
 }

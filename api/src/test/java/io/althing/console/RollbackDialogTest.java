@@ -55,8 +55,7 @@ class RollbackDialogTest extends RollbackDialogSetUp {
 
     @Test
     void a_dialog_that_names_no_version_sends_nothing_unless_the_node_says_what_is_the_newest() throws Exception {
-        v2FollowsV1AndV3FollowsV2();
-        v3IsRolledBack();
+        itIsUnclearWhichVersionIsMeant();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         browser.value("const real = fetch; window.fetch = (to, how) => (window.posted ||= how.body,"
                 + " document.querySelector('#ask-ok').disabled ? Promise.reject() : real(to, how)); true");
@@ -66,8 +65,7 @@ class RollbackDialogTest extends RollbackDialogSetUp {
 
     @Test
     void a_node_that_is_behind_is_sent_no_rollback_that_leaves_the_version_to_the_leader() throws Exception {
-        v2FollowsV1AndV3FollowsV2();
-        v3IsRolledBack();
+        itIsUnclearWhichVersionIsMeant();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("Promise.reject()");
         confirmUntil(ANSWERED);
@@ -76,9 +74,8 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
-    void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_press() throws Exception {
-        v2FollowsV1AndV3FollowsV2();
-        v3IsRolledBack();
+    void once_the_newest_version_is_gone_each_of_several_served_ones_needs_its_own_press() throws Exception {
+        itIsUnclearWhichVersionIsMeant();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText())
@@ -92,13 +89,27 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
+    void once_the_newest_version_is_gone_the_dialog_asks_about_the_only_one_that_is_served() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+
+        assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
+                .startsWith("v2 is served. Roll it back to v1?").contains("v3 is already rolled back");
+
+        confirmUntil("ask.innerText.includes('will not be served in eu-west')");
+        assertThat(serves(Town.EU, Town.V1)).isTrue();
+    }
+
+    @Test
     void whoever_is_second_to_roll_a_version_back_is_offered_no_other() throws Exception {
         v2FollowsV1AndV3FollowsV2();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         v3IsRolledBack();
         confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText()).doesNotContain("v2 is taken back")
-                .contains("v3 is already rolled back", "press \"Roll back\" beside");
+                .containsPattern("v3 is (already rolled back|not served any more)")
+                .contains("press \"Roll back\" beside");
     }
 
     @ParameterizedTest

@@ -14,11 +14,10 @@ import org.junit.jupiter.api.Test;
 class StaleDialogTest extends RollbackDialogSetUp {
     @Test
     void a_refusal_names_no_served_version_that_a_colleague_has_rolled_back_since() throws Exception {
-        v2FollowsV1AndV3FollowsV2();
-        v3IsRolledBack();
+        itIsUnclearWhichVersionIsMeant();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
-        List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
+        Town.REGIONS.forEach(place -> Moves.confirm(region, place));
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
         confirmUntil(ANSWERED);
 
@@ -37,7 +36,7 @@ class StaleDialogTest extends RollbackDialogSetUp {
                 let pages = 0;
                 window.fetch = (to, how) => how.cache && pages++ ? Promise.reject() : plain(to, how);
                 DOMParser.prototype.parseFromString = function (text, type) {
-                  window.heard ||= text.includes('ask-what') && text.includes('that is v3');
+                  window.heard ||= text.includes('ask-what') && text.includes('v3 is served');
                   return parse.call(this, text, type);
                 };
                 document.querySelector('[data-post$="/rollback"]').click()""");
@@ -112,7 +111,7 @@ class StaleDialogTest extends RollbackDialogSetUp {
 
         browser.value("document.dispatchEvent(new Event('visibilitychange'))");
 
-        browser.await("ask.innerText.includes('that is v2') && document.querySelector('#ask-ok').checkVisibility()");
+        browser.await("ask.innerText.includes('v2 is served') && document.querySelector('#ask-ok').checkVisibility()");
         assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean())
                 .as("the reason for another version would confirm it").isFalse();
     }
@@ -133,8 +132,7 @@ class StaleDialogTest extends RollbackDialogSetUp {
                 "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");
         press("secret", MODEL, "Emergency rollback");
 
-        assertThat(browser.value("document.querySelector('#ask-versions').textContent").asText())
-                .isEqualTo("Roll back v1");
+        assertThat(browser.value("ask.innerText").asText()).contains("v1 is served.").doesNotContain("Roll back v2");
     }
 
     @Test

@@ -168,4 +168,14 @@ class WordsTest {
                 .anyMatch(line -> line.startsWith("ap-south rolled back: "))
                 .noneMatch(line -> line.contains("back: rolled back"));
     }
+
+    @Test
+    void an_objection_that_two_events_give_is_not_cut_within_its_brackets() {
+        var objection = new PolicySet.Objection(Town.EU, "spec.strategy", "50 % at first", "maxFirstWeight: 25 %");
+        var vote = new PolicySet.PolicyVote(Town.US, false, List.of(objection), Town.signed(Town.US));
+
+        assertThat(Words.ofEntry(List.of(new Event.CandidateVoted(2, vote),
+                new Event.CandidateRejected(2, new Cause.Objected(Town.US, objection)))))
+                .hasSize(2).allMatch(line -> line.endsWith("(maxFirstWeight: 25 %)"));
+    }
 }

@@ -196,6 +196,8 @@ class EveryOperationTest {
         ok(region.as(Town.agent(Town.US)).post("/v1/regions/us-east/alarms", body(new ReportAlarm(Town.DIGITS, Town.US,
                 Town.V1, Alarm.Metric.ACCURACY, true, 0, "12 of 12 labels are wrong", Town.signed(Town.US)), "region")),
                 200);
+        assertThat(ok(olga().get("/v1/needs"), 200).body()).contains("has degraded");
+        assertThat(ok(olga().get(MODEL + "/names"), 200).json().getString("model")).isEqualTo("digits");
         assertThat(ok(olga().get("/v1/alarms"), 200).json().getJsonArray("items")).hasSize(1);
         assertThat(ok(olga().post(MODEL + "/alarms/accept", "{\"reason\": \"new users\"}"), 200).json()
                 .getJsonArray("items")).isEmpty();

@@ -2,6 +2,8 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,5 +25,29 @@ class StatusOutputTest extends AlthingSetUp {
                 "althing_replicas_differ " + differ + "\nalthing_clock_ahead_seconds " + ahead + "\n");
         run("status");
         assertThat(out.toString()).contains(said).doesNotContain(unsaid);
+    }
+
+    @Test
+    void what_needs_a_person_comes_first_and_500_models_leave_one_screen() {
+        us.answer("GET /v1/cluster?consistency=local", 200, "{\"node\":\"us-1\",\"leader\":\"us-1\"}");
+        us.answer("GET /v1/needs?consistency=local", 200, IntStream.range(0, 40)
+                .mapToObj(i -> "{\"words\":\"m" + i + " waits for approval\",\"link\":\"/\"}")
+                .collect(Collectors.joining(",", "{\"items\":[", "]}")));
+        us.answer("GET /v1/regions?consistency=local", 200, IntStream.range(0, 500)
+                .mapToObj(i -> "{\"model\":\"m" + i + "\",\"region\":\"us-east\",\"stable\":\"v1\",\"confirmed\":"
+                        + (i != 377) + "}")
+                .collect(Collectors.joining(",", "{\"items\":[{\"region\":\"us-east\",\"serving\":[", "]}]}")));
+
+        run("status");
+
+        assertThat(out.toString()).startsWith("Needs a person:")
+                .containsSubsequence("m0 waits", "and 34 more", "m377", "us-east serves 500 models, 499 without")
+                .doesNotContain("m378");
+
+        assertThat(out.toString().lines()).hasSizeLessThan(24);
+
+        run("status", "--all");
+
+        assertThat(out.toString()).contains("m39 waits", "m378");
     }
 }

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Puts each {@link Cause} into words, for the API, the command line and the console. Nothing stored depends on them, and no code reads them. */
 public final class Sentences {
-    private static final String REASON = " --reason TEXT";
 
     private Sentences() {}
 
@@ -156,7 +155,8 @@ public final class Sentences {
                     + " at once; regions that are not part of the rollout serve " + c.others()
                     + ". Roll one of them out there first";
             case Cause.WaveRolledBack c -> "no region of a wave before promoted the version: " + names(c.wave())
-                    + " rolled it back. To go on without them: " + start(c.model(), c.version(), List.of(c.region()));
+                    + " rolled it back. To go on without them: "
+                    + HowTo.start(c.model(), c.version(), List.of(c.region()));
             case Cause.RequiredWentBack c -> c.region() + "'s policy requires that " + c.required() + " serves "
                     + c.version() + " first, and it does not now";
             case Cause.NoneCanBegin c -> "no region can begin without " + c.without() + ": " + of(c.cause());
@@ -226,7 +226,7 @@ public final class Sentences {
             case Cause.ServesNothing c -> c.region() + " serves nothing of " + c.model()
                     + " now, because it has served no other version that never failed";
             case Cause.Kept c -> names(c.regions()) + " served no other version that never failed, so " + c.version()
-                    + " stays. To serve nothing there: " + stop(c.model(), c.regions());
+                    + " stays. To serve nothing there: " + HowTo.stop(c.model(), c.regions());
             case Cause.KeptPrevious c -> "it keeps " + c.version() + " for want of another version";
             case Cause.ServedAsBefore _ -> "it serves the version on, as before the rollout";
             case Cause.StillServed c -> "an earlier rollout brought " + c.version() + " to " + names(c.regions())
@@ -235,7 +235,7 @@ public final class Sentences {
                         case ROLL_BACK_IF_HARMFUL -> "Only if it does harm there: " + rollback(c.model(), c.version());
                         case STOP_IF_HARMFUL ->
                             "Only if it does harm there, serve nothing instead, since there is no way back: "
-                                    + stop(c.model(), c.regions());
+                                    + HowTo.stop(c.model(), c.regions());
                     };
             case Cause.Spared c -> c.version() + " is still served in " + names(c.regions()) + ", because "
                     + names(c.vetoes()) + " has a veto and no checks of it. To roll it back there: "
@@ -244,8 +244,8 @@ public final class Sentences {
                 c.version() + " has served well and was only slower, so it stays a rollback target";
             case Cause.AwaitsApproval c ->
                 "rollout " + c.rollout() + " waits for approval to bring " + c.version() + " to "
-                        + names(c.regions()) + ". To end it: althing rollout abort " + c.rollout();
-            case Cause.MayTryAgain c -> "to try again: " + start(c.model(), c.version(), c.regions());
+                        + names(c.regions()) + ". To end it: " + HowTo.abort(c.rollout());
+            case Cause.MayTryAgain c -> "to try again: " + HowTo.start(c.model(), c.version(), c.regions());
         };
     }
 
@@ -253,20 +253,19 @@ public final class Sentences {
         return switch (cause) {
             case Cause.ResumeOrAbort c ->
                 (c.people().isEmpty() ? "an operator" : String.join(", ", c.people()) + " or another operator")
-                        + " decides: althing rollout resume " + c.rollout() + ", or althing rollout abort "
-                        + c.rollout();
+                        + " decides: " + HowTo.resume(c.rollout()) + ", or " + HowTo.abort(c.rollout());
             case Cause.MeasureOn c ->
                 (c.waived() ? "to go on once that has ended, still without evidence" : "to go on measuring")
-                        + ": althing rollout resume " + c.rollout()
-                        + " (or add --without-evidence), to end it: althing rollout abort " + c.rollout();
+                        + ": " + HowTo.resume(c.rollout()) + " (or " + HowTo.withoutEvidence() + "), to end it: "
+                        + HowTo.abort(c.rollout());
             case Cause.HarmOfOwnVersion c -> of(c.harm()) + ". To roll it back: " + rollback(c.model(), c.version())
-                    + ", to go on: althing rollout resume " + c.rollout();
+                    + ", to go on: " + HowTo.resume(c.rollout());
             case Cause.HarmOfEarlierRollout c -> c.model() + " " + c.failed() + ": " + of(c.harm()) + ". "
                     + (c.version().equals(c.failed())
                             ? "This rollout brings it to more users. To take it back: "
                             : "It still serves in " + names(c.comparing()) + ", which compare " + c.version()
                                     + " with it. To take it back there: ")
-                    + rollback(c.model(), c.failed()) + ", to go on: althing rollout resume " + c.rollout();
+                    + rollback(c.model(), c.failed()) + ", to go on: " + HowTo.resume(c.rollout());
         };
     }
 
@@ -286,22 +285,8 @@ public final class Sentences {
                 ", ");
     }
 
-    /** The command that rolls the version back everywhere. */
-    public static String rollback(ModelName model, VersionId version) {
-        return "althing rollback " + model + " " + version + REASON;
-    }
-
-    /** The command that stops the model in the regions, or in all if there are none. */
-    public static String stop(ModelName model, List<Region> regions) {
-        return "althing model stop " + model + option(regions) + REASON;
-    }
-
-    private static String start(ModelName model, VersionId version, List<Region> regions) {
-        return "althing rollout start " + model + " " + version + option(regions);
-    }
-
-    private static String option(List<Region> regions) {
-        return regions.isEmpty() ? "" : " --regions " + joined(regions, Region::value, ",");
+    private static String rollback(ModelName model, VersionId version) {
+        return HowTo.rollback(model, version, List.of());
     }
 
     private static String votes(int votes, int total, String side, int needed) {

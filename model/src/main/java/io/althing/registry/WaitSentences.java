@@ -3,7 +3,6 @@ package io.althing.registry;
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.RolloutId;
-import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,23 +35,23 @@ public final class WaitSentences {
             case Wait.Monitoring(Wait.At at, boolean holdback, long millis) -> at.region() + (holdback
                     ? " compares " + at.version() + " with the version before until it has served it for "
                     : " has no holdback to compare " + at.version() + " with, and keeps the version before loaded for ")
-                    + PolicyRanges.duration(millis) + "; to take it back from all users: althing rollout abort "
-                    + at.rollout();
+                    + PolicyRanges.duration(millis) + "; to take it back from all users: "
+                    + HowTo.switchBack(at.rollout());
             case Wait.NoHoldback(Wait.At at, ServingTarget.Fault fault) -> at.region() + " cannot serve "
                     + fault.version() + " (" + fault.why()
                     + "), so its monitoring stands still. Mend that, or end the monitoring and keep " + at.version()
-                    + ": " + rollback(at, fault.version());
+                    + ": " + HowTo.rollback(at.model(), fault.version(), List.of(at.region()));
             case Wait.Validation(Wait.At at) -> at.region() + " tries " + at.version()
                     + " with recorded requests before it gets any traffic" + orAbort(at.rollout());
             case Wait.Frozen w -> w.at().region() + " is frozen until " + w.until() + " by " + w.by() + " ("
                     + w.reason()
                     + (w.freezes() == 1 ? ")" : "), the longest of " + w.freezes() + " freezes that hold it")
-                    + "; to lift that for this model: althing unfreeze " + w.freeze() + " --models " + w.at().model();
+                    + "; " + HowTo.unfreeze(w.freeze(), w.at().model());
             case Wait.Lacking w -> Sentences.of(w.what()) + orAbort(w.at().rollout());
             case Wait.ClosedWindow w -> w.at().region() + " takes no steps " + (w.atLeast() ? "at least " : "")
                     + w.until().map(end -> "until " + end).orElse("within a year")
                     + (w.descriptions().isEmpty() ? "" : " (" + String.join("; ", w.descriptions()) + ")")
-                    + "; to go on all the same: althing rollout promote " + w.at().rollout() + " --reason TEXT";
+                    + "; to go on all the same: " + HowTo.passWindows(w.at().rollout());
             case Wait.NothingToCompare(Wait.At at) -> at.region() + " serves nothing of " + at.model()
                     + " to compare with, and waits until the other regions have promoted";
             case Wait.Required w -> w.region() + " waits until " + w.other()
@@ -64,7 +63,7 @@ public final class WaitSentences {
                 "waits for one of `althing rollout list --active` to end, since maxConcurrentRollouts is " + w.most();
             case Wait.AgentRolledBack w -> "agent " + w.agent() + " of " + w.at().region()
                     + " has rolled the canary back, which the region has yet to report" + orLeave(w.at(), w.exit());
-            case Wait.Person(Wait.At at) -> of(at) + " waits for a person: althing rollout promote " + at.rollout();
+            case Wait.Person(Wait.At at) -> of(at) + " waits for a person: " + HowTo.endPauses(at.rollout());
             case Wait.Pause w ->
                 of(w.at()) + " pauses " + seconds(w.millisLeft()) + (w.thenPerson() ? ", then a person decides" : "");
             case Wait.Evidence w ->
@@ -88,12 +87,12 @@ public final class WaitSentences {
                 ? "end the rollout there and in the regions that wait for it"
                 : "go on without " + at.region())
                 + (exit.stop()
-                        ? ", and serve nothing there: " + Sentences.stop(at.model(), List.of(at.region()))
-                        : ": " + rollback(at, at.version()));
+                        ? ", and serve nothing there: " + HowTo.stop(at.model(), List.of(at.region()))
+                        : ": " + HowTo.takeOut(at));
     }
 
     public static String orAbort(RolloutId rollout) {
-        return "; to end the rollout: althing rollout abort " + rollout;
+        return "; to end the rollout: " + HowTo.abort(rollout);
     }
 
     private static String orLeave(Wait.At at, Optional<Wait.Exit> exit) {
@@ -124,7 +123,7 @@ public final class WaitSentences {
                 + wait.millisLeft().map(Duration::ofMillis).map(left -> ", for " + (left.toHours() >= 2
                         ? left.toHours() + " h " + left.toMinutesPart() + " min"
                         : left.toMinutes() + " minutes") + " more").orElse("")
-                + ": althing rollout approve " + wait.rollout();
+                + ": " + HowTo.approve(wait.rollout());
     }
 
     private static Stream<String> approvals(int count, String by) {
@@ -157,13 +156,8 @@ public final class WaitSentences {
 
     private static String remedy(Wait.NotRunning wait) {
         return wait.state() == Rollout.State.PAUSED && wait.cause().parts().noneMatch(Cause.ToDecide.class::isInstance)
-                ? "; to go on: althing rollout resume " + wait.rollout() + ", to end it: althing rollout abort "
-                        + wait.rollout()
+                ? "; to go on: " + HowTo.resume(wait.rollout()) + ", to end it: " + HowTo.abort(wait.rollout())
                 : "";
-    }
-
-    private static String rollback(Wait.At at, VersionId version) {
-        return "althing rollback " + at.model() + " " + version + " --regions " + at.region() + " --reason TEXT";
     }
 
     private static String seconds(long millis) {

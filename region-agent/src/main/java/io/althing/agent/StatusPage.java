@@ -7,7 +7,10 @@ import io.althing.agent.analysis.MetricWords;
 import io.althing.agent.analysis.Signals;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.port.AgentStatus;
+import io.althing.canary.Level;
 import io.althing.canary.metric.ArmCounts;
+import io.althing.policy.AnalysisSettings;
+import io.althing.registry.policy.MetricRule;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouterCapabilities;
 import java.util.List;
@@ -25,8 +28,8 @@ import java.util.stream.IntStream;
  *  "analyses": [{"model", "rollout", "step", "weightBasisPoints", "check", "verdict", "reason", "wentBack",
  *                "stepCanary", "stepStable", "stepMillis", "awaitsFirstUser", "counted": {"users", "labels"},
  *                "path": [{"check", "logRollback", "bound", "logPromote"}],
- *                "metrics": [{"name", "kind", "mode", "bad", "canary": {"n", "bad"}, "stable": {"n", "bad"},
- *                             "difference"?: {"estimate", "low", "high"}}],
+ *                "metrics": [{"name", "kind", "mode", "bad", "quantile"?, "canary": {"n", "bad", "value"?}, "stable": {"n", "bad", "value"?},
+ *                             "difference"?: {"estimate", "low", "high", "provenBeforeRange", "tooFewUsers"}}],
  *                "earlyWarning"?: {"level", "probability", "horizonChecks", "factors": [], "advice"},
  *                "anomaly": {"score", "share", "checks"},
  *                "requests"?: {"units", "findings": [{"quantity", "logEvidence", "distance"}]}}],
@@ -137,14 +140,16 @@ public final class StatusPage {
             ObjectNode its = metrics.addObject().put("name", metric.rule().name())
                     .put("kind", word(metric.rule().kind())).put("mode", word(metric.rule().mode()))
                     .put("bad", word(metric.rule().bad()));
-            arm(its.putObject("canary"), metric.counts().canary());
-            arm(its.putObject("stable"), metric.counts().stable());
+            metric.rule().quantile().ifPresent(quantile -> its.put("quantile", quantile));
+            arm(its.putObject("canary"), metric, metric.counts().canary());
+            arm(its.putObject("stable"), metric, metric.counts().stable());
             MetricWords.distortion(metric).ifPresent(words -> its.put("distortion", words));
             double cap = MetricWords.cap(metric.rule());
             metric.effect().ifPresent(effect -> its.putObject("difference")
                     .put("estimate", Math.clamp(effect.estimateValue(), -cap, cap))
                     .put("low", Math.clamp(effect.lowValue(), -cap, cap))
                     .put("high", Math.clamp(effect.highValue(), -cap, cap))
+                    .put("provenBeforeRange", Signals.aheadOfInterval(metric))
                     .put("tooFewUsers", analysis.differences().stream()
                             .anyMatch(same -> same.rule().equals(metric.rule()) && Signals.unsettled(same))));
         }
@@ -186,7 +191,11 @@ public final class StatusPage {
         return Math.max(nats, LEAST_NATS);
     }
 
-    private static void arm(ObjectNode node, ArmCounts counts) {
+    private static void arm(ObjectNode node, AgentStatus.Metric metric, ArmCounts counts) {
         node.put("n", counts.n()).put("bad", counts.bad());
+        if (metric.rule().kind() != MetricRule.Kind.RATE && metric.distortion().isEmpty()) {
+            Level.of(AnalysisSettings.metric(metric.rule()).kind(), counts)
+                    .ifPresent(value -> node.put("value", value));
+        }
     }
 }

@@ -82,15 +82,17 @@ public record Preview(RegistryState state, Actor reader) {
                         .collect(Collectors.joining(" ")) + hurried(accepted)).strip();
                 String kept = back.map(event -> kept(event, regions, accepted)).orElse("");
                 String quarantines = quarantines(accepted, !regions.isEmpty());
-                yield new Effect(" As of now"
-                        + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
-                        + ": "
+                yield new Effect(" As of now: "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
                         + kept + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
                         + Departures.words(this, model, accepted, regions)
                         + broken(model, accepted) + quarantines + openVote(model, accepted)
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : ""), false,
-                        !quarantines.isEmpty(), !kept.isEmpty(), Optional.empty());
+                        !quarantines.isEmpty(), !kept.isEmpty(),
+                        back.map(event -> new Effect.Move(event.version(),
+                                targets(accepted).filter(target -> target.model().equals(model))
+                                        .flatMap(target -> target.stable().stream()).distinct().toList())),
+                        Optional.empty());
             }
         };
     }
@@ -100,14 +102,13 @@ public record Preview(RegistryState state, Actor reader) {
                 ? notNow.unmoved()
                 : Optional.empty();
         return unmoved.filter(why -> !named && why.stop().isEmpty())
-                .map(why -> new Effect(Effect.REFUSED + why.facts() + buttons(model, why.unquarantined()), true, false,
-                        false, why.unquarantined()))
+                .map(why -> Effect.refused(why.facts() + buttons(model, why.unquarantined()), unmoved))
                 .orElseGet(() -> Effect.refused(refusal.detail()
                         + unmoved.flatMap(Rejection.Unmoved::stop).map(regions -> regions.isEmpty()
                                 ? ". To serve nothing, you can also press \"Stop serving\" on the model's page"
                                 : ". To serve nothing, you can also press the stop for that region on the model's page")
                                 .orElse("")
-                        + (named ? "" : canaries(model))));
+                        + (named ? "" : canaries(model)), unmoved.filter(why -> why.stop().isPresent())));
     }
 
     /** Without its holdback a version cannot be compared any more. */
@@ -144,16 +145,18 @@ public record Preview(RegistryState state, Actor reader) {
 
     /** The buttons that stand for the commands in a refusal. */
     private String buttons(ModelName model, Optional<VersionId> unquarantined) {
-        return unquarantined.map(version -> ". To quarantine it, press "
-                + (state.all(Table.TARGETS, model + "/").stream()
-                        .anyMatch(target -> Targets.lingering(state, target).contains(version))
-                                ? "\"Roll back\""
-                                : "\"Quarantine\"")
-                + " beside it."
-                + (served(model) ? ANOTHER : ""))
+        return unquarantined.map(version -> ". " + toQuarantine(model, version) + (served(model) ? ANOTHER : ""))
                 .orElse(served(model)
                         ? ". To name a version, press \"Roll back\" beside it, or its button here."
                         : ".");
+    }
+
+    String toQuarantine(ModelName model, VersionId version) {
+        return "To quarantine it, press " + (state.all(Table.TARGETS, model + "/").stream()
+                .anyMatch(target -> Targets.lingering(state, target).contains(version))
+                        ? "\"Roll back\""
+                        : "\"Quarantine\"")
+                + " beside it.";
     }
 
     /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */
@@ -166,7 +169,7 @@ public record Preview(RegistryState state, Actor reader) {
                 (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions"))
                         + Departures.words(this, model, accepted, regions)
                         + broken(model, accepted) + quarantines + openVote(model, accepted),
-                false, !quarantines.isEmpty(), false, Optional.empty());
+                false, !quarantines.isEmpty(), false, Optional.empty(), Optional.empty());
     }
 
     private boolean isPaused(RolloutId id) {
@@ -294,7 +297,7 @@ public record Preview(RegistryState state, Actor reader) {
                 .collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? ""
-                : " " + regions + " will keep " + back.version() + ", for want of another good version.";
+                : " " + regions + " will keep " + back.version() + ", since there is no other good version.";
     }
 
     /** What the model's next rollout in these regions waits for, and what it ends when it begins; empty if nothing. */

@@ -7,6 +7,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,9 +16,9 @@ import java.util.stream.Stream;
  * A rollback or a stop in one region.
  *
  * @param verb the end of its route
- * @param words for its dialog
+ * @param words for its dialog, and {@code offers} as {@link RollbackButtons#offers(VersionId)} has them
  */
-public record RegionButton(String name, String verb, String body, String words) {
+public record RegionButton(String name, String verb, String body, String words, String offers) {
 
     /** A row for each of the reader's regions that serves the model; none if the page's other buttons act in only one. */
     public static List<List<RegionButton>> of(Preview preview, ModelName model, RollbackButtons recall) {
@@ -32,11 +33,15 @@ public record RegionButton(String name, String verb, String body, String words) 
     private static Stream<RegionButton> of(Preview preview, ServingTarget target, RollbackButtons there) {
         Stream<RegionButton> rollbacks = Stream
                 .concat(target.canary().map(CanaryShare::version).stream(), target.stable().stream())
-                .map(version -> new RegionButton("Roll back " + version + " in " + target.region(), "rollback",
-                        there.body(version),
-                        there.with(preview, target.model(), version).words(version)));
+                .map(version -> rollback("Roll back " + version + " in " + target.region(),
+                        there.with(preview, target.model(), version), version));
         return Stream.concat(rollbacks, Stream
-                .of(new RegionButton("Stop serving in " + target.region(), "stop", there.body(), there.stopWords())));
+                .of(new RegionButton("Stop serving in " + target.region(), "stop", there.body(), there.stopWords(),
+                        "{}")));
+    }
+
+    private static RegionButton rollback(String name, RollbackButtons there, VersionId version) {
+        return new RegionButton(name, "rollback", there.body(version), there.words(version), there.offers(version));
     }
 
     /** A button for each of the reader's regions that is still in a rollout under way; none if the page's other buttons act in only one. */
@@ -52,11 +57,9 @@ public record RegionButton(String name, String verb, String body, String words) 
                         .noneMatch(Optional.of(rollout.version())::equals))
                 .map(RegionRollout::region)
                 .filter(region -> recall.regions().isEmpty() || recall.regions().contains(region))
-                .map(region -> {
-                    RollbackButtons there = recall.only(preview, rollout.model(), region).with(preview, rollout.model(),
-                            rollout.version());
-                    return new RegionButton("Take " + region + " out", "rollback", there.body(rollout.version()),
-                            there.words(rollout.version()));
-                }).toList();
+                .map(region -> rollback("Take " + region + " out",
+                        recall.only(preview, rollout.model(), region).with(preview, rollout.model(), rollout.version()),
+                        rollout.version()))
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.althing.console.action;
 import io.althing.console.layout.PageLayout;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -12,6 +13,7 @@ import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
+import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +34,45 @@ import java.util.stream.Stream;
  */
 public record RollbackButtons(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
         List<VersionId> served,
-        Map<Optional<VersionId>, Effect> effects, List<VersionId> bases, Effect onStop) {
+        Map<Optional<VersionId>, Effect> effects, List<VersionId> bases, Effect onStop, Emergency emergency) {
     public RollbackButtons {
         regions = List.copyOf(regions);
         served = List.copyOf(served);
         effects = Map.copyOf(effects);
         bases = List.copyOf(bases);
+    }
+
+    /**
+     * What "Emergency rollback" is about.
+     *
+     * @param version the newest that users got, or else the only one that is served; empty if the reader has to choose
+     * @param choice whether its dialog offers the button of each served version
+     */
+    public record Emergency(Optional<VersionId> version, Effect effect, boolean choice) {
+        /** @param targets of the reader's regions */
+        private static Emergency of(Preview preview, ModelName model, List<ServingTarget> targets,
+                Map<Optional<VersionId>, Effect> effects) {
+            Effect unnamed = effects.getOrDefault(Optional.<VersionId>empty(), Effect.of(""));
+            List<VersionId> served = RollbackButtons.served(targets);
+            Optional<Rejection.Unmoved> unclear = unnamed.unmoved().filter(why -> why.stop().isEmpty());
+            if (unclear.isPresent() && served.size() == 1) {
+                Optional<VersionId> only = Optional.of(served.getFirst());
+                Effect effect = effects.getOrDefault(only, unnamed);
+                return new Emergency(
+                        only, effect.and((effect.refused() ? "." : "") + " Note that " + unclear.get().facts() + "."
+                                + unnamed.unquarantined().map(left -> " " + preview.toQuarantine(model, left))
+                                        .orElse("")),
+                        false);
+            }
+            boolean canary = targets.stream().anyMatch(target -> target.canary().isPresent());
+            return new Emergency(unnamed.move().map(Effect.Move::version), unnamed, unnamed.move()
+                    .map(move -> !served.contains(move.version())).orElse(unnamed.stop().isEmpty() || canary));
+        }
+    }
+
+    private static List<VersionId> served(List<ServingTarget> targets) {
+        return targets.stream().flatMap(target -> Stream.concat(target.stable().stream(),
+                target.canary().map(CanaryShare::version).stream())).distinct().toList();
     }
 
     public boolean stopped() {
@@ -60,12 +95,12 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
         List<Region> present = named.stream().filter(region -> state.get(Table.REGIONS, region.value()).isPresent())
                 .toList();
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
-        List<VersionId> served = targets.stream().flatMap(target -> Stream.concat(target.stable().stream(),
-                target.canary().map(CanaryShare::version).stream())).distinct().toList();
+        List<VersionId> served = served(targets);
         var preview = new Preview(state, layout.actor());
         Effect unnamed = served.isEmpty() && !preview.takesBack(model, present)
                 ? Effect.refused("no region is to serve this model."
-                        + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, model, targets)))
+                        + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, model, targets)),
+                        Optional.empty())
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, Effect> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
         Stream.of(served.stream(), targets.stream().flatMap(target -> Targets.lingering(state, target).stream()),
@@ -83,7 +118,8 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
                                 .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
-                !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present));
+                !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present),
+                Emergency.of(preview, model, Targets.in(targets, present), effects));
     }
 
     private static String howToName(RegistryState state, ModelName model, List<ServingTarget> targets) {
@@ -108,7 +144,7 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
     /** A copy for one region, which knows no effects of rollbacks yet. */
     RollbackButtons only(Preview preview, ModelName model, Region region) {
         return new RollbackButtons(allowed, List.of(region), main, segments, served, Map.of(), bases,
-                preview.stop(model, List.of(region)));
+                preview.stop(model, List.of(region)), emergency);
     }
 
     /** A copy that also knows what a rollback of this version would do, if no region serves it. */
@@ -116,7 +152,7 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
         Map<Optional<VersionId>, Effect> more = new HashMap<>(effects);
         more.computeIfAbsent(Optional.of(version),
                 named -> preview.rollback(model, named, regions).and(preview.wayBack(model, served, version, regions)));
-        return new RollbackButtons(allowed, regions, main, segments, served, more, bases, onStop);
+        return new RollbackButtons(allowed, regions, main, segments, served, more, bases, onStop, emergency);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -136,10 +172,39 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
         return Stream.concat(fields, where).collect(Collectors.joining(",", "{", "}"));
     }
 
-    /** What a person is told who is about to roll the newest version back. */
+    /** What a person is told who has pressed "Emergency rollback". */
     public String words() {
-        Effect effect = effects.getOrDefault(Optional.<VersionId>empty(), Effect.of(""));
-        return takenBack("The newest version that this model's users got", effect) + ofSegments() + effect.words();
+        Effect effect = emergency.effect();
+        String goals = effect.move().stream().flatMap(move -> move.goals().stream()).map(VersionId::value)
+                .collect(Collectors.joining(" or "));
+        return emergency.version().filter(served::contains)
+                .map(version -> version + " is served. "
+                        + (effect.refused() ? "" : "Roll it back" + (goals.isEmpty() ? "" : " to " + goals) + "? "))
+                .orElse("")
+                + takenBack(emergency.version().map(VersionId::value)
+                        .orElse("The newest version that this model's users got"), effect)
+                + ofSegments() + effect.words();
+    }
+
+    /** For the dialog of "Emergency rollback", as JSON: the version that it means, and the buttons that it offers besides. */
+    public String offers() {
+        JsonObject offers = offers(emergency.effect()).put("choose", emergency.choice()).put("served",
+                served.stream().map(VersionId::value).toList());
+        emergency.effect().move().ifPresent(move -> offers.put("means", move.version().value()));
+        effects.getOrDefault(Optional.<VersionId>empty(), Effect.of("")).unquarantined()
+                .ifPresent(version -> offers.put("quarantine", version.value()));
+        return offers.encode();
+    }
+
+    /** The same for the rollback of this version. */
+    public String offers(VersionId version) {
+        return offers(effects.getOrDefault(Optional.of(version), Effect.of(""))).encode();
+    }
+
+    private static JsonObject offers(Effect effect) {
+        var offers = new JsonObject();
+        effect.stop().ifPresent(regions -> offers.put("stop", regions.stream().map(Region::value).toList()));
+        return offers;
     }
 
     /** What a person is told who is about to roll the version back. */
@@ -170,7 +235,7 @@ public record RollbackButtons(boolean allowed, List<Region> regions, Optional<Mo
 
     /** What a person whose roles are limited to regions is told in place of the button "Quarantine". */
     public String withoutQuarantine(ModelName model, VersionId version) {
-        Effect effect = effects.getOrDefault(Optional.of(version), Effect.refused(""));
+        Effect effect = effects.getOrDefault(Optional.of(version), Effect.refused("", Optional.empty()));
         return "A quarantine needs the role operator in all regions." + (allowed && !effect.refused()
                 ? " To keep your regions from returning to " + version + ": althing rollback " + model + " " + version
                         + " --regions " + names(",") + " --reason TEXT. That closes a way back"

@@ -38,9 +38,10 @@ public record AgentNews(JsonNode page) {
 
     /** What the agent serves of a model that has no canary there, if it has no quorum and so cannot report a rollback. */
     public Optional<String> withoutCanary(String model) {
-        return page.path("serving").valueStream()
-                .filter(served -> !page.path("link").path("up").asBoolean()
-                        && served.path("model").asText().equals(model) && !served.has("canary"))
+        return (page.path("link").path("up").asBoolean()
+                ? Stream.<JsonNode>empty()
+                : page.path("serving").valueStream())
+                .filter(served -> served.path("model").asText().equals(model) && !served.has("canary"))
                 .map(served -> (page.has("name") ? "the agent " + page.path("name").asText() : "its agent") + SERVES
                         + (served.has("stable") ? "only " + served.path("stable").asText() : "nothing") + " now")
                 .findFirst();

@@ -1,6 +1,8 @@
 package io.althing.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.answer.AgentPage;
+import io.althing.console.layout.AgentReports;
 import io.althing.console.layout.PageLayout;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.RegionRecord;
@@ -71,26 +73,11 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
      * @param name with its role, where a region has several
      * @param heard when it reported last
      * @param trouble what it says is wrong; empty if nothing is
+     * @param routers how its splits stand at routers other than the gateway
      */
-    public record Agent(String name, boolean silent, Optional<Instant> heard, String trouble) {}
+    public record Agent(String name, boolean silent, Optional<Instant> heard, String trouble, List<String> routers) {}
 
-    /**
-     * What the regions' agents said.
-     *
-     * @param last as {@link AgentPages#lastReports} gives it
-     */
-    public record Reports(List<JsonNode> ofLate, Map<String, Instant> last) {
-        public Reports {
-            ofLate = List.copyOf(ofLate);
-            last = Map.copyOf(last);
-        }
-
-        private Optional<Instant> last(String region, String name) {
-            return Optional.ofNullable(last.get(region + "/" + name));
-        }
-    }
-
-    public static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, Reports agents,
+    public static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, AgentReports agents,
             PageLayout layout) {
         List<Genesis.Member> members = state.all(Table.MEMBERS, "");
         List<URI> known = members.stream()
@@ -173,19 +160,18 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 .map(ends -> new Certificate(ends, round.at().filter(ends::isBefore).isPresent()));
     }
 
-    private static Place place(RegistryState state, RegionRecord region, Reports agents) {
+    private static Place place(RegistryState state, RegionRecord region, AgentReports agents) {
         String name = region.region().value();
         RegionAgents team = state.get(Table.AGENTS, name).orElseGet(() -> RegionAgents.none(region.region()));
         Map<String, Agent> all = new TreeMap<>();
         team.members().forEach(member -> all.put(member.report().name(),
                 new Agent(member.report().name() + " (" + team.role(member) + ")", true,
-                        agents.last(name, member.report().name()),
-                        "")));
-        for (JsonNode page : agents.ofLate().stream().filter(page -> page.path("region").asText().equals(name))
-                .toList()) {
+                        agents.last(region.region(), member.report().name()), "", List.of())));
+        for (JsonNode page : agents.of(region.region()).toList()) {
             String agent = page.path("name").asText("agent");
             all.put(agent, new Agent(Optional.ofNullable(all.get(agent)).map(Agent::name).orElse(agent), false,
-                    Optional.of(Instant.parse(page.path("at").asText())), AgentNews.health(page)));
+                    Optional.of(Instant.parse(page.path("at").asText())), AgentNews.health(page),
+                    AgentPage.Split.words(AgentReports.splits(page.path("splits").valueStream()))));
         }
         return new Place(name,
                 region.paused()
@@ -193,7 +179,7 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                         : "",
                 Stream.concat(Regions.advice(state, region).stream(), team.advice().stream()).toList(),
                 all.isEmpty()
-                        ? List.of(new Agent("agent", true, agents.last(name, ""), ""))
+                        ? List.of(new Agent("agent", true, agents.last(region.region(), ""), "", List.of()))
                         : List.copyOf(all.values()));
     }
 }

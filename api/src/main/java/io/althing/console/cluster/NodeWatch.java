@@ -1,5 +1,7 @@
 package io.althing.console.cluster;
 
+import io.althing.console.layout.StoryLine;
+import io.althing.registry.region.Genesis;
 import io.althing.store.StoreStatus;
 import io.althing.web.Peers;
 import io.micrometer.core.instrument.Gauge;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +29,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Asks the other nodes how they are: every few seconds, so that the Cluster page can say since when one is silent, and more often while somebody
@@ -57,15 +61,16 @@ public final class NodeWatch implements AutoCloseable {
      * @param diskFree in bytes, as is {@code diskSize}; both 0 if it does not say
      * @param certificateEnds in seconds of the epoch; 0 if it has none, or does not say
      * @param differs whether its data differs from another node's, and no majority says which is right
+     * @param port on which its API listens; 0 if it does not say
      */
     public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, boolean diskLow,
-            long diskFree, long diskSize, long certificateEnds, boolean differs) {
-        public static Report of(StoreStatus status, MeterRegistry figures) {
+            long diskFree, long diskSize, long certificateEnds, boolean differs, int port) {
+        public static Report of(StoreStatus status, MeterRegistry figures, int port) {
             return new Report(status.node().value(), status.appliedIndex(), status.age().toMillis(),
                     status.fenced(),
                     whole(figures, "althing.disk.low") > 0,
                     whole(figures, "althing.disk.free"), whole(figures, "althing.disk.size"),
-                    whole(figures, "althing.certificate.expiry"), whole(figures, "althing.replicas.differ") > 0);
+                    whole(figures, "althing.certificate.expiry"), whole(figures, "althing.replicas.differ") > 0, port);
         }
 
         private static long whole(MeterRegistry figures, String name) {
@@ -78,7 +83,14 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     /** A node's last answer, and where it gave that; this node has no address. */
-    record Heard(Report report, Instant at, Optional<URI> address) {}
+    record Heard(Report report, Instant at, Optional<URI> address) {
+        /** On one machine, nodes reach each other through relays that a partition cuts. A browser needs none. */
+        private Optional<URI> console() {
+            return address.map(api -> report.port() > 0 && "127.0.0.1".equals(api.getHost())
+                    ? URI.create(api.getScheme() + "://" + api.getHost() + ":" + report.port() + "/")
+                    : api.resolve("/"));
+        }
+    }
 
     /**
      * What is known after all were asked.
@@ -119,13 +131,26 @@ public final class NodeWatch implements AutoCloseable {
         return withOwnQuorum(known);
     }
 
+    /** The consoles of the other nodes that have answered since this one started. Asks nobody. */
+    public List<StoryLine.Link> consoles(List<Genesis.Member> members) {
+        Map<String, Heard> heard = last.heard();
+        return members.stream().flatMap(member -> Stream.ofNullable(heard.get(member.node().value()))
+                .flatMap(node -> node.console().stream())
+                .map(address -> new StoryLine.Link(
+                        members.stream().filter(other -> other.region().equals(member.region())).count() > 1
+                                ? member.node().value()
+                                : member.region().value(),
+                        address.toString())))
+                .toList();
+    }
+
     /** The index stays that of the round, since the lag compares it with the others'. */
     private Round withOwnQuorum(Round round) {
         Report now = own.get();
         Map<String, Heard> heard = new HashMap<>(round.heard());
         heard.computeIfPresent(now.node(), (node, then) -> new Heard(
                 new Report(node, then.report().appliedIndex(), now.leaderSilenceMillis(), now.fenced(), now.diskLow(),
-                        now.diskFree(), now.diskSize(), now.certificateEnds(), now.differs()),
+                        now.diskFree(), now.diskSize(), now.certificateEnds(), now.differs(), now.port()),
                 clock.instant(), Optional.empty()));
         return new Round(round.at(), heard, round.faults(), started);
     }
@@ -175,7 +200,7 @@ public final class NodeWatch implements AutoCloseable {
                 said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false),
                 said.getBoolean("diskLow", false),
                 said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L),
-                said.getBoolean("differs", false));
+                said.getBoolean("differs", false), said.getInteger("port", 0));
     }
 
     private static String why(Throwable failure) {

@@ -1,11 +1,12 @@
 package io.althing.console.layout;
 
+import io.althing.answer.Need;
 import io.althing.page.Words;
+import io.althing.registry.Alarm;
 import io.althing.registry.Freeze;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
-import io.althing.registry.Table;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -24,21 +25,23 @@ import java.util.stream.Collectors;
  * @param silent how long this region has not heard the others; empty if it does
  * @param whole false for the content alone
  * @param models the model that the page is about, if any, and the main model of a segment
- * @param silentAgents a sentence for each that is silent in a region of that model; its region confirms without it
+ * @param needs what needs a person where that model is served
+ * @param consoles those of the other regions
  */
 public record PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
-        boolean whole, List<ModelName> models, List<String> silentAgents) {
+        boolean whole, List<ModelName> models, List<Need> needs, AgentReports agents, List<StoryLine.Link> consoles) {
     private static final Duration USUAL = Duration.ofSeconds(5);
 
     public PageLayout {
         models = List.copyOf(models);
-        silentAgents = List.copyOf(silentAgents);
+        needs = List.copyOf(needs);
+        consoles = List.copyOf(consoles);
     }
 
     public PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
             boolean whole,
             List<ModelName> models) {
-        this(title, section, region, actor, silent, whole, models, List.of());
+        this(title, section, region, actor, silent, whole, models, List.of(), AgentReports.UNKNOWN, List.of());
     }
 
     public static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status) {
@@ -48,16 +51,19 @@ public record PageLayout(String title, String section, Region region, Actor acto
 
     /** A copy around a whole page, or around nothing. */
     public PageLayout with(boolean aWholePage) {
-        return new PageLayout(title, section, region, actor, silent, aWholePage, models, silentAgents);
+        return new PageLayout(title, section, region, actor, silent, aWholePage, models, needs, agents, consoles);
+    }
+
+    /** A copy with what this node knows of the other regions. */
+    public PageLayout with(AgentReports reports, List<StoryLine.Link> others) {
+        return new PageLayout(title, section, region, actor, silent, whole, models, needs, reports, others);
     }
 
     /** A copy for a page about the model. */
     public PageLayout about(RegistryState state, ModelName name) {
         return new PageLayout(title, section, region, actor, silent, whole,
                 List.of(name, Segment.mainModel(state, name)),
-                state.all(Table.TARGETS, name + "/").stream()
-                        .flatMap(target -> state.get(Table.AGENTS, target.region().value()).stream())
-                        .flatMap(agents -> agents.advice().stream()).toList());
+                agents.needs(state, name), agents, consoles);
     }
 
     /** Whether the reader may change what all regions serve of the page's model. */
@@ -70,6 +76,12 @@ public record PageLayout(String title, String section, Region region, Actor acto
     public boolean registers() {
         return has(Actor.Role.OPERATOR)
                 && actor.limits().stream().allMatch(limits -> models.stream().allMatch(limits::include));
+    }
+
+    /** Whether the reader may accept the alarm. */
+    public boolean accepts(Alarm alarm) {
+        return has(Actor.Role.OPERATOR) && actor.limits().stream()
+                .allMatch(limits -> limits.include(alarm.model()) && limits.include(List.of(alarm.region())));
     }
 
     /** Whether the reader may lift the freeze. */

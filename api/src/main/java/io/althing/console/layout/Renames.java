@@ -2,58 +2,21 @@ package io.althing.console.layout;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
-import io.althing.registry.VersionRef;
+import io.althing.history.Names;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.command.Event;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Follows models and versions through their renames in the audit log. Any thread; blocks. */
+/** What became of the models and versions that have lost a name, by the audit log. Any thread; blocks. */
 public record Renames(LogWalk log) {
     private static final int MOST = 10;
-
-    private record Former(VersionRef name, Instant until) {}
-
-    /** The name that the version had before each rename since this audit entry, the latest first. */
-    public List<VersionRef> former(VersionRef present, long since) {
-        return names(present, since).stream().map(Former::name).toList();
-    }
-
-    /** At which times of its life the version had its present name, whatever its model was called. */
-    public Predicate<Instant> named(VersionRef present) {
-        List<Former> earliestFirst = names(present, 0).reversed();
-        return time -> earliestFirst.stream().filter(former -> former.until().isAfter(time)).findFirst()
-                .map(Former::name).orElse(present).version().equals(present.version());
-    }
-
-    private List<Former> names(VersionRef present, long since) {
-        List<Former> names = new ArrayList<>();
-        Optional<LogWalk.Found<?>> rename = leadingTo(present, Optional.empty());
-        VersionRef name = present;
-        while (rename.isPresent() && index(rename.get()) > since && names.size() < MOST) {
-            name = rename.get().event() instanceof Event.ModelRenamed model
-                    ? new VersionRef(model.model(), name.version())
-                    : new VersionRef(name.model(), ((Event.VersionRenamed) rename.get().event()).version());
-            names.add(new Former(name, rename.get().happened().time()));
-            rename = leadingTo(name, Optional.of(index(rename.get()) - 1));
-        }
-        return names;
-    }
-
-    private Optional<LogWalk.Found<?>> leadingTo(VersionRef name, Optional<Long> start) {
-        EntryFilter model = LogWalk.about(name.model());
-        return latest(Stream.of(arrival(name.model(), start),
-                last(Event.VersionRenamed.class, model.with(EntryField.VERSION, name.version().value()), start,
-                        event -> event.to().equals(name.version()))));
-    }
 
     /**
      * What became of a model or a version that is not there, with a link to its next name or to its deletion.
@@ -86,14 +49,13 @@ public record Renames(LogWalk log) {
     }
 
     /** What became of the model's other version that had this one's name last. */
-    public Optional<StoryLine.Link> namesake(Model model, VersionId version) {
-        var ref = new VersionRef(model.name(), version);
+    public Optional<StoryLine.Link> namesake(Model model, VersionId version, List<Names.Former> own) {
         EntryFilter named = LogWalk.about(model.name()).with(EntryField.VERSION, version.value())
                 .between(Optional.of(model.createdAt().truncatedTo(ChronoUnit.MILLIS)), Optional.empty());
         return latest(Stream.of(
                 last(Event.VersionRenamed.class, named, Optional.empty(), event -> event.version().equals(version)),
                 last(Event.VersionDeleted.class, named, Optional.empty(), event -> true)))
-                .filter(found -> !names(ref, 0).contains(new Former(ref, found.happened().time())))
+                .filter(found -> own.stream().noneMatch(name -> name.last() == index(found)))
                 .map(found -> link(found, model.name().value(), version.value()));
     }
 

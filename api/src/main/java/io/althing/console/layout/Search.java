@@ -4,6 +4,7 @@ import io.althing.catalog.Order;
 import io.althing.catalog.Period;
 import io.althing.catalog.SearchText;
 import io.althing.http.Problems;
+import io.althing.page.Moment;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -75,6 +76,12 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     public boolean needsHint(boolean found) {
         return Stream.of("tag", "parameter", "metric").map(this::text)
                 .anyMatch(text -> found ? text.contains("!=") : !text.isEmpty());
+    }
+
+    /** The field as a {@link Moment}. */
+    public Optional<Instant> time(String field, Instant now) {
+        return get(field, text -> Moment.read(text, now).orElseThrow(() -> new IllegalArgumentException(
+                "'" + text + "' is no time; write one like 14:27:40 or 2026-01-31 14:27:40")));
     }
 
     /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */

@@ -2,6 +2,7 @@ package io.althing.console.model;
 
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
+import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.console.action.Preview;
 import io.althing.console.action.RegionButton;
@@ -12,14 +13,15 @@ import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
 import io.althing.console.layout.StoryLine;
 import io.althing.console.rollout.CanaryWords;
+import io.althing.console.rollout.Labelled;
 import io.althing.history.Difference;
 import io.althing.history.Happened;
+import io.althing.history.Names;
 import io.althing.history.SuccessRate;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -31,10 +33,13 @@ import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,15 +52,16 @@ import java.util.stream.Stream;
  * @param more whether there are older ones
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
- * @param namesake what became of the model that had the name before, since old links lead here
  */
 public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<RegionButton>> inOneRegion,
         RegionChoice regions,
-        ModelEntry entry, List<Rollout> open, List<Alias> aliases,
+        ModelEntry entry, List<Labelled> open, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, ServingChart chart, List<SuccessRate> rates, String unread,
-        Optional<StoryLine.Link> namesake) {
+        Past past) {
+    /** A version that is younger and not ready is taken to be on its way to the regions. */
+    private static final Duration COPYING = Duration.ofHours(1);
     public static final String PENDING = "Too few regions hold its files for a rollout or a return to it. Regions fetch a new version's files by themselves."
             + " If retention has deleted an old one's, give it an alias and run: althing artifact put FILE";
 
@@ -67,6 +73,14 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
         serving = List.copyOf(serving);
         rates = List.copyOf(rates);
     }
+
+    /**
+     * What the audit log tells of names.
+     *
+     * @param namesake what became of the model that had the name before, since old links lead here
+     * @param parents of the listed versions, in words
+     */
+    public record Past(Names names, Optional<StoryLine.Link> namesake, Map<VersionId, String> parents) {}
 
     /** @param held the segment of another model whose users this one answers */
     public record Segments(List<Segment> own, Optional<Segment> held) {
@@ -90,16 +104,18 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
-                                        Targets.lingering(state, target), Difference.toBeReplaced(state, target)))
+                                        Targets.lingering(state, target), Difference.toBeReplaced(state, target),
+                                        layout.agents().silent(target.region()),
+                                        target.stable().map(_ -> RegionState.of(state, target, layout.agents()))))
                                 .toList(),
-                        ServingChart.NONE, List.of(), "", Optional.empty()));
+                        ServingChart.NONE, List.of(), "", new Past(Names.none(name), Optional.empty(), Map.of())));
     }
 
-    private static List<Rollout> open(RegistryState state, ModelName name) {
+    private static List<Labelled> open(RegistryState state, ModelName name) {
         return Stream.of(Table.LATEST_ROLLOUTS, Table.ACTIVE_ROLLOUTS)
                 .flatMap(table -> state.get(table, name.value()).stream())
                 .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream()).distinct()
-                .filter(rollout -> !rollout.ended(state)).toList();
+                .filter(rollout -> !rollout.ended(state)).map(rollout -> Labelled.of(state, rollout)).toList();
     }
 
     public Model model() {
@@ -136,9 +152,11 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
      *
      * @param share its canary's, in words
      * @param lingering what it may still serve instead
+    * @param silent whether no agent of it reports
+    * @param state empty if it is to serve nothing
      */
     public record Place(ServingTarget target, String share, List<VersionId> lingering,
-            Optional<VersionId> toBeReplaced) {
+            Optional<VersionId> toBeReplaced, boolean silent, Optional<RegionState> state) {
         public Place {
             lingering = List.copyOf(lingering);
         }
@@ -156,6 +174,9 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
                 notes.add("cannot serve it");
             } else if (!target.confirmed()) {
                 notes.add("not confirmed yet");
+            }
+            if (silent) {
+                notes.add("no agent reports");
             }
             return Optional.of(target.region() + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")"));
         }
@@ -194,6 +215,27 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
         return Optional.of("signature").filter(_ -> version.lacksSignature());
     }
 
+    /** The entry with the stages that the version reached under a former name, unless it has reached any under its present one. */
+    public static VersionEntry followed(RegistryState state, VersionEntry entry, Names names) {
+        ModelVersion version = entry.version();
+        return names.former(version).stream().filter(_ -> entry.stages().regions().isEmpty())
+                .map(name -> new VersionEntries(state)
+                        .of(version.named(name.model(), name.version().orElseThrow(), version.revision())).stages())
+                .filter(stages -> !stages.regions().isEmpty()).findFirst()
+                .map(stages -> new VersionEntry(version, entry.details(), stages, entry.hasDependents(),
+                        entry.quarantine()))
+                .orElse(entry);
+    }
+
+    /** Whether the regions still fetch the files of a new version. */
+    public static boolean copying(ModelVersion version) {
+        return !version.ready() && version.createdAt().isAfter(Instant.now().minus(COPYING));
+    }
+
+    public List<RegionState> regionStates() {
+        return serving.stream().flatMap(place -> place.state().stream()).toList();
+    }
+
     /** What a rollout of the version is asked for with. */
     public String request(ModelVersion version) {
         return "{\"model\":\"" + model().name() + "\",\"version\":\"" + version.version() + "\"}";
@@ -211,7 +253,7 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
                         Collectors.mapping(place -> place.target().region().value(), Collectors.joining(", "))))
                 .entrySet().stream().map(alike -> alike.getKey() + " in " + alike.getValue())
                 .collect(Collectors.joining(", and "));
-        return open.stream().filter(rollout -> rollout.state().active())
+        return open.stream().map(Labelled::rollout).filter(rollout -> rollout.state().active())
                 .map(rollout -> "The rollout of " + rollout.version() + " has to end before a new one of " + name
                         + ". ")
                 .findFirst()
@@ -246,7 +288,8 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
     public List<String> origin(ModelVersion version) {
         Lineage lineage = version.lineage();
         var words = new ArrayList<String>();
-        lineage.parent().ifPresent(parent -> words.add("parent " + parent));
+        lineage.parent().ifPresent(
+                parent -> words.add("parent " + past.parents().getOrDefault(version.version(), parent.value())));
         lineage.base().ifPresent(base -> words.add("base " + base));
         lineage.allComponents().forEach(part -> words.add("component " + part));
         lineage.allFeatures().forEach(set -> words.add("features " + set));
@@ -261,28 +304,31 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
     public ModelPage with(RegistryState state, List<VersionEntry> newest, boolean olderOnes) {
         var preview = new Preview(state, layout.actor());
         RollbackButtons known = recall;
+        Map<VersionId, String> parents = new HashMap<>();
         for (VersionEntry each : newest) {
+            past.names().parentWords(each.version(), name -> state.get(Table.VERSIONS, Table.key(model().name(), name)))
+                    .ifPresent(words -> parents.put(each.version().version(), words));
             if (recall.allowed() && offersQuarantine(each)) {
                 known = known.with(preview, model().name(), each.version().version());
             }
         }
         return new ModelPage(layout, known, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
-                serving, chart, rates, unread, namesake);
+                serving, chart, rates, unread, new Past(past.names(), past.namesake(), parents));
     }
 
-    public ModelPage with(Renames renames) {
+    public ModelPage with(Names names, Renames renames) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving, chart, rates, unread, renames.namesake(model()));
+                serving, chart, rates, unread, new Past(names, renames.namesake(model()), past.parents()));
     }
 
     public ModelPage with(List<SuccessRate> lately) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving, chart, lately, unread, namesake);
+                serving, chart, lately, unread, past);
     }
 
     public ModelPage withoutLog(String why) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving, chart, rates, why, namesake);
+                serving, chart, rates, why, past);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -290,6 +336,6 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
         return new ModelPage(layout, recall, inOneRegion, this.regions, entry, open, aliases, segments, versions, more,
                 serving,
                 ServingChart.of(reports, now),
-                rates, unread, namesake);
+                rates, unread, past);
     }
 }

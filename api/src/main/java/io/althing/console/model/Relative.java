@@ -1,6 +1,7 @@
 package io.althing.console.model;
 
 import io.althing.console.layout.Search;
+import io.althing.history.Names;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
 import io.althing.registry.Index;
@@ -11,10 +12,9 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionRef;
 import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -26,10 +26,9 @@ import java.util.stream.Stream;
 public record Relative(String kind, String words, Optional<String> address) {
     private static final int MOST = 10;
 
-    /** @param named when the version that now has the name of the parent had that name */
-    static List<Relative> madeOf(RegistryState state, ModelVersion version, Predicate<Instant> named) {
+    static List<Relative> madeOf(RegistryState state, ModelVersion version, Names names) {
         Lineage lineage = version.lineage();
-        return Stream.of(lineage.parent().stream().map(parent -> parent(state, version, parent, named)),
+        return Stream.of(parent(state, version, names).stream(),
                 lineage.base().stream().map(base -> version("base", version, new VersionRef(version.model(), base))),
                 lineage.allComponents().stream().sorted().map(part -> version("components", version, part.ref())),
                 lineage.allFeatures().stream().sorted().map(set -> shared("feature sets", "features", set.value())),
@@ -46,17 +45,16 @@ public record Relative(String kind, String words, Optional<String> address) {
      * Until the index is complete, children are looked for among a few versions.
      *
      * @param newest the model's newest versions, and {@code more} whether it has others
-    * @param named when the version had its present name
-     */
+    */
     static List<Relative> madeFrom(RegistryState state, ModelVersion version, List<String> newest, boolean more,
-            Predicate<Instant> named) {
+            Names names) {
         Dependency itself = Dependency.on(version.model(), version.version());
         boolean indexed = Index.complete(state);
         Stream<VersionRef> children = (indexed
-                ? Index.children(state, version.version(), version.model() + "/")
+                ? names.all(version).stream().flatMap(name -> Index.children(state, name, version.model() + "/"))
                 : newest.stream().map(name -> Table.key(version.model(), name)))
                 .flatMap(key -> state.get(Table.VERSIONS, key).stream())
-                .filter(other -> isParent(version, other, named))
+                .filter(other -> names.isParent(version, other))
                 .map(child -> new VersionRef(child.model(), child.version()));
         String ofModel = "model=" + version.model();
         return Stream.of(
@@ -76,18 +74,11 @@ public record Relative(String kind, String words, Optional<String> address) {
                         .filter(link -> incomplete || first.size() > MOST));
     }
 
-    /** Another version may have taken the parent's name. */
-    private static boolean isParent(ModelVersion parent, ModelVersion child, Predicate<Instant> named) {
-        return child.lineage().parent().equals(Optional.of(parent.version()))
-                && !parent.version().equals(child.version())
-                && !parent.createdAt().isAfter(child.createdAt()) && named.test(child.createdAt());
-    }
-
-    private static Relative parent(RegistryState state, ModelVersion child, VersionId name, Predicate<Instant> named) {
-        var ref = new VersionRef(child.model(), name);
-        return state.get(Table.VERSIONS, ref.key()).filter(parent -> isParent(parent, child, named)).isPresent()
-                ? version("parent", child, ref)
-                : new Relative("parent", name + " (renamed or deleted)", Optional.empty());
+    private static Optional<Relative> parent(RegistryState state, ModelVersion child, Names names) {
+        Function<VersionId, Optional<ModelVersion>> find = name -> state.get(Table.VERSIONS,
+                Table.key(child.model(), name));
+        return names.parentWords(child, find).map(words -> new Relative("parent", words, names.parent(child, find)
+                .map(parent -> "/console/models/" + parent.model() + "/versions/" + parent.version())));
     }
 
     private static Relative version(String kind, ModelVersion of, VersionRef ref) {

@@ -15,10 +15,8 @@ import io.althing.registry.Dependency;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.values.ModelName;
-import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -62,8 +60,7 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
                 search.several("tag", Condition::onTag), Set.copyOf(search.several("stage", Stage::of)),
                 search.several("metric", Condition::onMetric), search.several("parameter", Condition::onParameter),
                 new MadeOf(search.get("parent", VersionId::new), search.get("run"),
-                        search.get("dataset",
-                                text -> new Sha256(text.toLowerCase(Locale.ROOT).replaceFirst("^sha256:", ""))),
+                        search.get("dataset", MadeOf::digest),
                         search.get("code"), search.get("features", Dependency::new),
                         search.get("component", Dependency::new),
                         search.get("base", VersionId::new)),

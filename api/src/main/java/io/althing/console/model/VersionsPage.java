@@ -1,7 +1,6 @@
 package io.althing.console.model;
 
 import io.althing.audit.entry.EntryField;
-import io.althing.audit.entry.EntryFilter;
 import io.althing.catalog.Condition;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntries;
@@ -13,12 +12,14 @@ import io.althing.console.layout.LogWalk;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
 import io.althing.console.layout.StoryLine;
+import io.althing.console.rollout.Labelled;
 import io.althing.console.rollout.RolloutList;
 import io.althing.history.Happened;
+import io.althing.history.JoinedSearch;
+import io.althing.history.Names;
 import io.althing.page.FieldChange;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
@@ -33,7 +34,6 @@ import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +43,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +55,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         String fault) {
     /** So many of a version's rollouts are shown. */
     public static final int ROLLOUTS = 10;
+    private static final String FILES = "Files";
 
     public VersionsPage {
         columns = List.copyOf(columns);
@@ -86,7 +86,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
      */
     public record Column(VersionEntry entry, List<Relative> madeOf, List<Relative> madeFrom,
             Optional<Happened> registered,
-            List<VersionRef> renamedFrom, Optional<StoryLine.Link> namesake, List<Rollout> rollouts) {
+            List<VersionRef> renamedFrom, Optional<StoryLine.Link> namesake, List<Labelled> rollouts) {
         public Column {
             madeOf = List.copyOf(madeOf);
             madeFrom = List.copyOf(madeFrom);
@@ -126,6 +126,12 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
             return entry.declaredStage() == DeclaredStage.ARCHIVED;
         }
 
+        /** The address of the version's file of that name. */
+        public Optional<String> download(String file) {
+            return version().artifacts().stream().filter(artifact -> artifact.name().equals(file)).findFirst()
+                    .map(artifact -> "/v1/artifacts/" + artifact.digest());
+        }
+
         public String name() {
             return version().version().value();
         }
@@ -135,6 +141,10 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
     public record Group(String title, List<Fact> facts) {
         public Group {
             facts = List.copyOf(facts);
+        }
+
+        public boolean ofFiles() {
+            return title.equals(FILES);
         }
     }
 
@@ -174,8 +184,9 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .orElse("");
         List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
                 .map(version -> new Column(new VersionEntries(state).of(version),
-                        Relative.madeOf(state, version, time -> true),
-                        Relative.madeFrom(state, version, List.of(), true, time -> true), Optional.empty(), List.of(),
+                        Relative.madeOf(state, version, Names.none(model)),
+                        Relative.madeFrom(state, version, List.of(), true, Names.none(model)), Optional.empty(),
+                        List.of(),
                         Optional.empty(), List.of()))
                 .toList();
         RollbackButtons recall = RollbackButtons.of(state, model, layout);
@@ -195,36 +206,36 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
      *
      * @param newest the model's newest versions, and {@code more} whether there are others
      */
-    public VersionsPage told(List<String> newest, boolean more, LogWalk log, RegistryStore store) {
+    public VersionsPage told(List<String> newest, boolean more, Names names, LogWalk log, RegistryStore store) {
         Optional<VersionChoice> form = choice.flatMap(asked -> asked.a().equals(asked.b()) && fault.isEmpty()
                 ? VersionChoice.around(model(), newest, more, asked.b())
                 : Optional.of(new VersionChoice(model(), newest, more, asked.a(), asked.b())));
-        return new VersionsPage(parent.with(new Renames(log)),
-                columns.stream().map(column -> told(column, newest, more, log, store)).toList(), form, fault);
+        return new VersionsPage(parent.with(names, new Renames(log)),
+                columns.stream().map(column -> told(column, newest, more, names, log, store)).toList(), form, fault);
     }
 
-    private Column told(Column column, List<String> newest, boolean more, LogWalk log, RegistryStore store) {
+    private Column told(Column column, List<String> newest, boolean more, Names names, LogWalk log,
+            RegistryStore store) {
         ModelVersion version = column.version();
-        var registered = log.registration(version);
-        EntryFilter own = LogWalk.about(model()).with(EntryField.VERSION, version.version().value());
-        List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
-                .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
-                .map(Event.RolloutRequested::rollout).toList();
-        var renames = new Renames(log);
-        var ref = new VersionRef(model(), version.version());
-        Predicate<Instant> named = renames.named(ref);
-        Predicate<Instant> parentNamed = version.lineage().parent()
-                .map(name -> renames.named(new VersionRef(model(), name))).orElse(time -> true);
-        List<VersionRef> formerly = renames.former(ref,
-                registered.map(found -> found.happened().auditIndex()).orElse(0L));
-        Optional<StoryLine.Link> namesake = renames.namesake(parent.model(), version.version());
-        return store
-                .read(new Consistency.Local(),
-                        state -> new Column(column.entry(), Relative.madeOf(state, version, parentNamed),
-                                Relative.madeFrom(state, version, newest, more, named),
-                                registered.map(LogWalk.Found::happened), formerly, namesake,
-                                ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
-                                        .filter(rollout -> RolloutList.belongs(rollout, parent.model())).toList()))
+        Optional<Happened> registered = log.registration(version).map(LogWalk.Found::happened);
+        List<Names.Former> former = names.former(version);
+        List<RolloutId> ids = new LogWalk(JoinedSearch.following(log.search(), former))
+                .back(Event.RolloutRequested.class,
+                        LogWalk.about(model()).with(EntryField.VERSION, version.version().value()), Optional.empty())
+                .filter(found -> names.present(found.event().version(), found.entry().time())
+                        .equals(Optional.of(version.version())))
+                .limit(ROLLOUTS).map(found -> found.event().rollout()).toList();
+        Optional<StoryLine.Link> namesake = new Renames(log).namesake(parent.model(), version.version(), former);
+        return store.read(new Consistency.Local(),
+                state -> new Column(ModelPage.followed(state, column.entry(), names),
+                        Relative.madeOf(state, version, names), Relative.madeFrom(state, version, newest, more, names),
+                        registered,
+                        former.stream().map(name -> new VersionRef(name.model(), name.version().orElseThrow()))
+                                .toList(),
+                        namesake,
+                        ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
+                                .filter(rollout -> RolloutList.belongs(rollout, parent.model()))
+                                .map(rollout -> Labelled.of(state, rollout)).toList()))
                 .join().value();
     }
 
@@ -242,7 +253,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         return Stream.of(group("Tags", VersionEntry::tags), group("Metrics", entry -> entry.version().metrics()),
                 group("Parameters", entry -> entry.version().lineage().parameters()),
                 group("Inputs and outputs", entry -> tensors(entry.version())),
-                group("Files", entry -> files(entry.version())), group("Source", entry -> source(entry.origin())))
+                group(FILES, entry -> files(entry.version())), group("Source", entry -> source(entry.origin())))
                 .filter(group -> !group.facts().isEmpty()).toList();
     }
 

@@ -7,8 +7,11 @@ import io.althing.chart.Svg.Point;
 import io.althing.console.cluster.AgentNews;
 import io.althing.page.Words;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.policy.MetricNames;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.RolloutId;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,12 +48,27 @@ public record Figures(String region, String verdict, String reason, List<String>
     /**
      * One version's trials.
      *
-     * @param rate the share that went badly; a dash for means and quantiles, which do not count such trials
+     * @param rate the share that went badly, or the value of a mean or a quantile; a dash without any
+     * @param of what that figure is, before "of" and the number of trials
      */
-    public record Arm(long all, String rate) {
+    public record Arm(long all, String rate, String of) {
         private static Arm of(JsonNode metric, String arm) {
-            long all = metric.path(arm).path("n").asLong();
-            return new Arm(all, isRate(metric) ? Words.rate(metric.path(arm).path("bad").asLong(), all) : "–");
+            JsonNode own = metric.path(arm);
+            long all = own.path("n").asLong();
+            if (isRate(metric)) {
+                return new Arm(all, Words.rate(own.path("bad").asLong(), all), "failed");
+            }
+            return new Arm(all,
+                    own.has("value") ? value(metric.path("name").asText(), own.path("value").asDouble()) : "–",
+                    metric.has("quantile")
+                            ? "p" + metric.path("quantile").decimalValue().movePointRight(2).stripTrailingZeros()
+                                    .toPlainString()
+                            : "mean");
+        }
+
+        private static String value(String metric, double value) {
+            return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString()
+                    + (MetricNames.inMillis(metric) ? " ms" : "");
         }
     }
 
@@ -134,6 +152,9 @@ public record Figures(String region, String verdict, String reason, List<String>
     }
 
     private static String range(JsonNode metric) {
+        if (metric.path("difference").path("provenBeforeRange").asBoolean()) {
+            return "proven worse, with too few users for a range";
+        }
         return difference(metric, true)
                 + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : "")
                 + (totalsDiffer(metric)

@@ -1,5 +1,6 @@
 package io.althing.console.rollout;
 
+import io.althing.console.layout.AgentReports;
 import io.althing.history.Difference;
 import io.althing.page.Words;
 import io.althing.registry.Clock;
@@ -25,9 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
-/** A rollout's way through the regions. */
-public record Journey(Rollout rollout, Optional<String> title, List<Part> parts) {
+/**
+ * A rollout's way through the regions.
+ *
+ * @param label as {@link Labelled} has it
+ */
+public record Journey(Rollout rollout, String label, Optional<String> title, List<Part> parts) {
     private static final String UNCONFIRMED = "not confirmed yet";
 
     public Journey {
@@ -52,15 +58,19 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
     /**
      * A step of the region's policy.
      *
-     * @param state "done", "now" or "next"
+     * @param state "done", "now" or "next"; "undone" where the version was rolled back after its last step
      * @param pause what follows it: a time, a person, or nothing
      */
     public record Step(String words, String state, String pause) {}
 
     public static Journey of(RegistryState state, Rollout rollout, Clock now) {
-        return new Journey(rollout, ModelDetails.titleOf(state, rollout.model()),
+        return of(state, rollout, now, AgentReports.UNKNOWN);
+    }
+
+    public static Journey of(RegistryState state, Rollout rollout, Clock now, AgentReports agents) {
+        return new Journey(rollout, Labelled.of(state, rollout).label(), ModelDetails.titleOf(state, rollout.model()),
                 state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                        .map(part -> part(state, rollout, part, now)).toList());
+                        .map(part -> part(state, rollout, part, now, agents)).toList());
     }
 
     /** What the region waits for. The reason of a pause is long, and the same for all regions. */
@@ -70,21 +80,30 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                 .orElse(part.waits());
     }
 
-    private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
+    private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now, AgentReports agents) {
+        Optional<String> loading = agents.loading(part.region(), rollout.model(), rollout.version());
+        // the way to go on without a region is for one whose agent does not report
+        Function<ToldWaits.ToldWait, String> words = wait -> wait.rule().equals("unconfirmed")
+                && agents.heard(part.region()) ? loading.or(wait::brief).orElse(wait.detail()) : wait.detail();
         RegionPolicy policy = ModelPolicies.of(state, rollout, part);
         String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING
                 ? ToldWaits.of(state, rollout.id(), part.region(), now)
-                        .map(wait -> (unsaid(state, rollout, part, wait) ? "not confirmed yet; " : "") + wait.detail())
+                        .map(wait -> (unsaid(state, rollout, part, wait) ? loading.orElse(UNCONFIRMED) + "; " : "")
+                                + words.apply(wait))
                         .orElse("")
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK
                         ? back(state, rollout, part)
-                        : withWait(promoted(state, rollout, part), unconfirmed(state, rollout, part, now));
+                        : withWait(promoted(state, rollout, part),
+                                unconfirmed(state, rollout, part, now).map(words).orElse(""));
         boolean fixed = part.phase() != RegionRollout.Phase.CANARY
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
-        return new Part(part.region(), never ? "not begun" : Words.phase(rollout, part),
-                fixed ? part.weightBasisPoints() : 0,
-                steps(policy, part, Difference.previous(state, rollout, part), rollout.version()),
+        boolean undone = undone(state, rollout, part);
+        return new Part(part.region(),
+                never ? "not begun" : undone ? Words.of(RegionRollout.Phase.ROLLED_BACK) : Words.phase(rollout, part),
+                fixed && !undone ? part.weightBasisPoints() : 0,
+                steps(policy, part, Difference.previous(state, rollout, part), rollout.version()).stream()
+                        .map(step -> undone ? new Step(step.words(), "undone", step.pause()) : step).toList(),
                 quarantine(state, rollout, part) + waits,
                 rollout.state() == Rollout.State.PAUSED
                         && (part.open() || part.phase() == RegionRollout.Phase.MONITORING),
@@ -103,12 +122,21 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
     }
 
     /** Why a rollout still waits for a promoted region. */
-    private static String unconfirmed(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
+    private static Optional<ToldWaits.ToldWait> unconfirmed(RegistryState state, Rollout rollout, RegionRollout part,
+            Clock now) {
         return rollout.state().ended()
-                ? ""
+                ? Optional.empty()
                 : ToldWaits.of(state, rollout.id(), part.region(), now)
-                        .filter(wait -> wait.rule().equals("unconfirmed"))
-                        .map(ToldWaits.ToldWait::detail).orElse("");
+                        .filter(wait -> wait.rule().equals("unconfirmed"));
+    }
+
+    /** A region stays promoted in the rollout when its version is rolled back afterwards. */
+    private static boolean undone(RegistryState state, Rollout rollout, RegionRollout part) {
+        String place = Table.key(rollout.model(), part.region());
+        return part.full()
+                && state.get(Table.TARGETS, place).filter(target -> target.names(rollout.version())).isEmpty()
+                && (RolloutList.quarantine(state, rollout).isPresent() || state.get(Table.LAST_ROLLBACKS, place)
+                        .filter(last -> last.version().equals(rollout.version())).isPresent());
     }
 
     /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */

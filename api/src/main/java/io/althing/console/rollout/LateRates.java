@@ -4,6 +4,7 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.console.layout.LogWalk;
 import io.althing.history.History;
+import io.althing.history.Names;
 import io.althing.history.SuccessRate;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.values.ModelName;
@@ -32,15 +33,15 @@ public final class LateRates {
         this.history = history;
     }
 
-    public List<SuccessRate> of(Model model, Instant now) {
+    public List<SuccessRate> of(Model model, Names names, Instant now) {
         kept.values().removeIf(counted -> Duration.between(counted.at(), now).abs().compareTo(KEPT) > 0);
         return Optional.ofNullable(kept.get(model.name())).filter(counted -> counted.at().isAfter(model.createdAt()))
-                .map(Counted::rates).orElseGet(() -> count(model, now));
+                .map(Counted::rates).orElseGet(() -> count(model, names, now));
     }
 
-    private List<SuccessRate> count(Model model, Instant now) {
+    private List<SuccessRate> count(Model model, Names names, Instant now) {
         Instant since = Collections.max(List.of(now.minus(History.USUAL), model.createdAt()));
-        List<SuccessRate> rates = history.success(Optional.of(model.name()), since);
+        List<SuccessRate> rates = history.success(names, since);
         EntryFilter requests = LogWalk.about(model.name()).with(EntryField.ACTION, "request-rollout")
                 .between(Optional.of(since), Optional.empty());
         if (history.newest(requests, MANY).size() == MANY) {

@@ -32,13 +32,15 @@ public final class LatestRequests {
         this.store = store;
     }
 
-    /** @param named the model's rollout that the state names */
-    Rollout after(Rollout named) {
+    /** @param labelled the model's rollout that the state names */
+    Labelled after(Labelled labelled) {
+        Rollout named = labelled.rollout();
         RolloutId newest = Optional.ofNullable(known.get(named.model())).filter(last -> last.named().equals(named.id()))
                 .map(Known::newest).orElseGet(() -> find(named));
         return newest.equals(named.id())
-                ? named
-                : read(state -> state.get(Table.ROLLOUTS, newest.value())).orElse(named);
+                ? labelled
+                : read(state -> state.get(Table.ROLLOUTS, newest.value()).map(rollout -> Labelled.of(state, rollout)))
+                        .orElse(labelled);
     }
 
     private RolloutId find(Rollout named) {

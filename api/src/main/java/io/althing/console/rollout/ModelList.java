@@ -49,7 +49,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
      * @param served the targets that name a version or may still be served
      * @param quarantined the version that was rolled out last, if it has been quarantined since
      */
-    public record Line(ModelEntry entry, List<Serving> served, Optional<Rollout> latest,
+    public record Line(ModelEntry entry, List<Serving> served, Optional<Labelled> latest,
             Optional<VersionId> quarantined) {
         public Line {
             served = List.copyOf(served);
@@ -175,6 +175,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
                 .filter(rollout -> RolloutList.belongs(rollout, entry.model()));
         return new Line(entry, state.all(Table.TARGETS, name + "/").stream().filter(ModelList::serves)
                 .map(target -> new Serving(target, CanaryWords.target(state, target))).toList(),
-                last, last.filter(rollout -> RolloutList.quarantine(state, rollout).isPresent()).map(Rollout::version));
+                last.map(rollout -> Labelled.of(state, rollout)),
+                last.filter(rollout -> RolloutList.quarantine(state, rollout).isPresent()).map(Rollout::version));
     }
 }

@@ -6,7 +6,7 @@ import io.althing.history.Postmortem;
 import java.util.List;
 
 /** What is known of a rollout, for those who want to learn from it. */
-public record PostmortemPage(PageLayout layout, Postmortem known, List<StoryLine> story) {
+public record PostmortemPage(PageLayout layout, Postmortem known, String label, List<StoryLine> story) {
     public PostmortemPage {
         story = List.copyOf(story);
     }

@@ -8,6 +8,7 @@ import io.althing.catalog.Period;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Search;
+import io.althing.history.Names;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.page.People;
@@ -46,9 +47,10 @@ import java.util.stream.Stream;
  * @param fault what is wrong with the search; empty if nothing is
  * @param unread why older rollouts cannot be listed; empty if they can
  * @param withFormer the address of the same search with the rollouts of models that had the name before, if it has left any out
+ * @param names of the model that is searched for
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
-        Optional<String> next, String fault, String unread, Optional<String> withFormer) {
+        Optional<String> next, String fault, String unread, Optional<String> withFormer, Optional<Names> names) {
     public static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since",
             "until",
             "former");
@@ -66,7 +68,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
      * @param quarantine why the version of a rollout that succeeded or was aborted is quarantined by now
      * @param former whether another model has taken the name since
      */
-    public record Line(Rollout rollout, Optional<String> title, Optional<String> quarantine, boolean former) {}
+    public record Line(Rollout rollout, String label, Optional<String> title, Optional<String> quarantine,
+            boolean former) {}
 
     /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
     public enum Standing {
@@ -105,7 +108,12 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     /** The form alone. */
     public static RolloutList of(RegistryState state, Search search, PageLayout layout) {
         return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "",
-                Optional.empty());
+                Optional.empty(), Optional.empty());
+    }
+
+    /** A copy whose search also knows the model and its versions by these names. */
+    public RolloutList following(Optional<Names> known) {
+        return new RolloutList(layout, search, regions, rollouts, next, fault, unread, withFormer, known);
     }
 
     /** A copy with the rollouts that the search leads to. Blocks. */
@@ -115,7 +123,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
             query = query();
         } catch (ProblemException wrong) {
             return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "",
-                    Optional.empty());
+                    Optional.empty(), names);
         }
         RolloutList list = searched(query, log, store);
         // a page of the search fails as a whole, with the newer entries that it had found
@@ -152,7 +160,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private boolean shown(Line line) {
-        return !line.former() || search.get("model").isEmpty() || search.text("former").equals("true");
+        return !line.former() || search.text("former").equals("true")
+                || search.get("model").map(ModelName::of).filter(line.rollout().model()::equals).isEmpty();
     }
 
     private RolloutList with(List<Line> all, Optional<Long> start, String why) {
@@ -160,13 +169,14 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         Stream<String> listed = found.stream().flatMap(line -> line.rollout().scope().stream()).map(Region::value);
         return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(),
                 found, start.map(search::next), "", why,
-                found.size() < all.size() ? Optional.of(search.with("former", "true")) : Optional.empty());
+                found.size() < all.size() ? Optional.of(search.with("former", "true")) : Optional.empty(), names);
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {
         return entry.derived(REQUESTS).stream().flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
                 .filter(rollout -> fits(state, rollout))
-                .map(rollout -> new Line(rollout, ModelDetails.titleOf(state, rollout.model()),
+                .map(rollout -> new Line(rollout, Labelled.of(state, rollout).label(),
+                        ModelDetails.titleOf(state, rollout.model()),
                         quarantine(state, rollout),
                         state.get(Table.MODELS, rollout.model().value()).filter(model -> !belongs(rollout, model))
                                 .isPresent()))
@@ -191,7 +201,9 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                 rollout.version().value(), inId(rollout), People.requester(rollout),
                 rollout.reason(), rollout.why(),
                 causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
-                && search.get("version").stream().allMatch(rollout.version().value()::equals)
+                && search.get("version").stream().allMatch(version -> version.equals(rollout.version().value())
+                        || names.flatMap(known -> known.present(rollout.version(), rollout.requestedAt()))
+                                .filter(now -> now.value().equals(version)).isPresent())
                 && search.get("region").stream()
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())

@@ -8,6 +8,7 @@ import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.StoryLine;
 import io.althing.history.Difference;
 import io.althing.history.LogEntry;
+import io.althing.history.RollbackReport;
 import io.althing.page.Words;
 import io.althing.registry.Clock;
 import io.althing.registry.RegionRollout;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
  * @param onAbort what an abort by the reader would change
  * @param refusal why the reader's approval would be refused
  * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
+ * @param fate what became of its version, if that no longer has the name
  */
 public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable, boolean quarantined,
@@ -53,7 +55,7 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
         String refusal, String onStart, String onResume,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
-        List<StoryLine> story) {
+        List<StoryLine> story, Optional<RollbackReport> rollback, Optional<StoryLine.Link> fate) {
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
     private static final String PROMOTE_FULL = "Promote in full";
     private static final String APPROVE_FULL = "Approve full promotion";
@@ -274,7 +276,7 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
                 && Approvals.involved(rollout).noneMatch(layout.actor().people()::contains);
         return new RolloutPage(layout, recall,
                 recall.map(own -> RegionButton.exits(preview, rollout, own)).orElse(List.of()),
-                Reach.of(state, rollout), Journey.of(state, rollout, now),
+                Reach.of(state, rollout), Journey.of(state, rollout, now, layout.agents()),
                 approvable, !quarantine(state, rollout).isEmpty(),
                 awaits ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), InconclusiveDecisions.waivable(state, rollout, now.time()),
@@ -285,7 +287,8 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
                                 .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 waived(state, rollout) + preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
-                Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
+                Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of(),
+                Optional.empty(), Optional.empty());
     }
 
     private static String atOnce(RegistryState state, Rollout rollout) {
@@ -323,11 +326,12 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
                 .filter(ballot -> ballot.vote().rollout().equals(rollout.id())).toList();
     }
 
-    public RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
+    public RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened,
+            Optional<RollbackReport> report, Optional<StoryLine.Link> renamed) {
         return new RolloutPage(layout, recall, exits, reach, journey, approvable, quarantined, approvers, promotion,
                 waivable,
                 onAbort,
                 onReject, refusal, onStart, onResume, live,
-                votes, difference, replaced, traffic, happened);
+                votes, difference, replaced, traffic, happened, report, renamed);
     }
 }

@@ -3,6 +3,7 @@ package io.althing.resource.audit;
 import io.althing.audit.json.Json;
 import io.althing.history.History;
 import io.althing.history.Markdown;
+import io.althing.history.Names;
 import io.althing.history.Period;
 import io.althing.history.Postmortem;
 import io.althing.history.RolloutRows;
@@ -43,6 +44,11 @@ public final class HistoryResource implements Resource {
                 history.timeline(rows.rollout())))));
         routes.operation("getPostmortem", call -> rollout(call, rows -> postmortem(call, history.postmortem(rows))));
         routes.operation("listHistory", this::periods);
+        routes.operation("getNames", call -> {
+            ModelName model = call.path("model", ModelName::new);
+            return known(call, model)
+                    .compose(read -> call.search(() -> call.answer(read, call.wire().json(history.names(model)))));
+        });
         routes.operation("listSuccessRates", this::success);
     }
 
@@ -65,8 +71,9 @@ public final class HistoryResource implements Resource {
         Optional<Instant> at = call.query("at", this::past);
         Pages.Wanted wanted = Pages.Wanted.of(call);
         return known(call, model).compose(read -> call.search(() -> {
-            List<Period> periods = at.map(then -> history.periods(model, then))
-                    .orElseGet(() -> history.periods(model, newest -> wanted.within(newest, HistoryResource::key)));
+            Names names = history.names(model);
+            List<Period> periods = at.map(then -> history.periods(names, then))
+                    .orElseGet(() -> history.periods(names, newest -> wanted.within(newest, HistoryResource::key)));
             return call.answer(read, Pages.items(wanted.cut(periods, HistoryResource::key), call.wire(), Wire::json));
         }));
     }
@@ -79,7 +86,9 @@ public final class HistoryResource implements Resource {
         Optional<ModelName> model = call.query("model", ModelName::new);
         Instant since = call.query("since", this::past).orElseGet(() -> api.clock().instant().minus(History.USUAL));
         return model.map(name -> known(call, name)).orElseGet(() -> call.read(state -> true))
-                .compose(read -> call.search(() -> call.answer(read, items(call, history.success(model, since)))));
+                .compose(read -> call.search(() -> call.answer(read, items(call,
+                        model.map(name -> history.success(history.names(name), since))
+                                .orElseGet(() -> history.success(model, since))))));
     }
 
     private Instant past(String text) {

@@ -16,7 +16,6 @@ import io.althing.http.Routes;
 import io.althing.registry.Dependency;
 import io.althing.registry.Table;
 import io.althing.registry.values.ModelName;
-import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
 import io.althing.resource.audit.AuditResource;
 import io.althing.resource.paging.Pages;
@@ -47,7 +46,8 @@ final class CatalogSearches implements Resource {
         return answer(call, new VersionSearch(call.query("model", ModelName::new), call.query("name"),
                 several(call, "tag", Condition::onTag), Set.copyOf(several(call, "stage", Stage::of)),
                 several(call, "metric", Condition::onMetric), several(call, "parameter", Condition::onParameter),
-                new MadeOf(call.query("parent", VersionId::new), call.query("run"), call.query("dataset", Sha256::new),
+                new MadeOf(call.query("parent", VersionId::new), call.query("run"),
+                        call.query("dataset", MadeOf::digest),
                         call.query("code"), call.query("features", Dependency::new),
                         call.query("component", Dependency::new), call.query("base", VersionId::new)),
                 created(call), call.query("sort", Order::of).orElse(Order.NEWEST_FIRST)));

@@ -7,6 +7,7 @@ import io.althing.catalog.VersionEntries;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.model.ModelPage;
 import io.althing.console.rollout.Journey;
+import io.althing.console.rollout.Labelled;
 import io.althing.console.rollout.RolloutPage;
 import io.althing.history.Difference;
 import io.althing.history.RolloutRows;
@@ -66,7 +67,7 @@ class PreviewTest {
     void the_emergency_rollback_names_its_version_while_a_newer_one_has_no_users() {
         town.live(Town.V2);
         town.rollout(Town.V3);
-        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("As of now that is v2");
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("v2 is served. Roll it back");
     }
 
     @Test
@@ -180,7 +181,8 @@ class PreviewTest {
                 region -> plain.does(Town.node(region), new Command.ConfirmArtifacts(ranker, Town.V1, region)));
         var id = new RolloutId(plain.ulid());
         plain.does(Town.OPERATOR, new Command.RequestRollout(id, ranker, Town.V1, List.of(Town.AP), ""));
-        assertThat(ModelPage.of(plain.state(), ranker, FRAME).orElseThrow().open()).containsExactly(plain.rollout(id));
+        assertThat(ModelPage.of(plain.state(), ranker, FRAME).orElseThrow().open()).map(Labelled::rollout)
+                .containsExactly(plain.rollout(id));
         plain.advance(id, Town.AP);
         var preview = new Preview(plain.state(), Town.OPERATOR);
 

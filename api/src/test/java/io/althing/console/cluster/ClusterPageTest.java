@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.console.AgentPages;
 import io.althing.console.Overview;
 import io.althing.console.OverviewSetUp;
+import io.althing.console.layout.AgentReports;
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
 import io.althing.page.Page;
@@ -38,7 +39,7 @@ class ClusterPageTest extends OverviewSetUp {
     private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
 
     private ClusterPage page(StoreStatus status, NodeWatch.Round round, JsonNode... agents) {
-        return ClusterPage.of(town.state(), status, round, new ClusterPage.Reports(List.of(agents), Map.of()), layout);
+        return ClusterPage.of(town.state(), status, round, new AgentReports(List.of(agents), Map.of(), true), layout);
     }
 
     @Test
@@ -55,7 +56,7 @@ class ClusterPageTest extends OverviewSetUp {
         }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));
         StoreStatus status = other.store().status();
         var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, true, 300L << 20, 20L << 30,
-                NOON.plusSeconds(60).getEpochSecond(), false);
+                NOON.plusSeconds(60).getEpochSecond(), false, 0);
         try (var agents = new AgentPages(new Peers(List.of(other.base()), Optional.empty(), Optional.empty()),
                 now::get);
                 NodeWatch watch = agents.nodes(() -> self)) {
@@ -98,7 +99,7 @@ class ClusterPageTest extends OverviewSetUp {
 
             ClusterPage page = ClusterPage.of(town.state(), region.store().status(),
                     new NodeWatch.Round(Optional.empty(), Map.of(), Map.of(), NOON),
-                    new ClusterPage.Reports(agents.everywhere(), agents.lastReports()), layout);
+                    agents.reports(), layout);
 
             assertThat(Page.of("console/cluster.jte", page)).containsSubsequence("<h3>eu-west", "not heard",
                     "last report <time datetime=\"2026-01-01T12:00:00Z\"", "<h3>us-east");
@@ -108,8 +109,8 @@ class ClusterPageTest extends OverviewSetUp {
     @Test
     void the_overview_names_an_agent_that_is_silent_beside_one_that_reports(@TempDir Path data) {
         var place = new ClusterPage.Place("eu-west", "", List.of(),
-                List.of(new ClusterPage.Agent("eu-1 (leader)", true, Optional.empty(), ""),
-                        new ClusterPage.Agent("eu-2 (standby)", false, Optional.of(NOON), "")));
+                List.of(new ClusterPage.Agent("eu-1 (leader)", true, Optional.empty(), "", List.of()),
+                        new ClusterPage.Agent("eu-2 (standby)", false, Optional.of(NOON), "", List.of())));
         try (TestRegion region = TestRegion.start(data)) {
             var cluster = new ClusterPage(layout, "", region.store().status(), 1, List.of(), List.of(place));
             assertThat(overview().with(cluster).lanes()).extracting(Overview.Lane::health).containsExactly("",
@@ -133,7 +134,7 @@ class ClusterPageTest extends OverviewSetUp {
         try (TestRegion region = TestRegion.start(data);
                 var agents = new AgentPages(Peers.none(), now::get);
                 NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1,
-                        Duration.between(NOON, now.get()).toMillis(), false, false, 0, 0, 0, false))) {
+                        Duration.between(NOON, now.get()).toMillis(), false, false, 0, 0, 0, false, 0))) {
             watch.ask().join();
             now.set(NOON.plusSeconds(8));
 
@@ -148,7 +149,8 @@ class ClusterPageTest extends OverviewSetUp {
         String self = town.state().all(Table.MEMBERS, "").getFirst().node().value();
         try (TestRegion region = TestRegion.start(data);
                 var agents = new AgentPages(Peers.none(), now::get);
-                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, 0, false, false, 0, 0, 0, true))) {
+                NodeWatch watch = agents
+                        .nodes(() -> new NodeWatch.Report(self, 1, 0, false, false, 0, 0, 0, true, 0))) {
             assertThat(overview().with(page(region.store().status(), watch.ask().join())).lanes())
                     .extracting(Overview.Lane::health).containsOnlyOnce("node " + self + ": data differs");
         }

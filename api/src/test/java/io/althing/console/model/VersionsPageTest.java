@@ -92,7 +92,9 @@ class VersionsPageTest {
         region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("old")));
         region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V2));
 
-        assertThat(page("/console/models/digits/versions/child")).contains("v2 (renamed or deleted)");
+        assertThat(page("/console/models/digits/versions/child")).contains("/versions/old\">old (named v2 then)");
+        assertThat(page("/console/models/digits")).contains("parent old (named v2 then)");
+        assertThat(page("/console/models/digits/versions/old")).contains("/versions/child");
         assertThat(page("/console/models/digits/versions/v2")).doesNotContain(">children<");
     }
 
@@ -170,8 +172,9 @@ class VersionsPageTest {
 
         region.propose(Town.OPERATOR,
                 new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("figures"), Optional.empty()));
-        assertThat(page("/console/models/figures/versions/v1")).contains("by adam", "entries as digits v1",
-                "entries as digits v2");
+        assertThat(page("/console/models/figures/versions/v1")).contains("by adam", "as digits v2");
+        assertThat(page("/console/audit?model=figures&version=v1")).contains("digits v2 registered")
+                .doesNotContain("digits v1 registered");
         assertThat(missing("/console/models/digits")).contains("/console/models/figures\"");
         assertThat(missing("/console/models/digits/versions/v2"))
                 .contains("was renamed to v1");

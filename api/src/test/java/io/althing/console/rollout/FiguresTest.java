@@ -57,4 +57,23 @@ class FiguresTest {
         assertThat(Figures.of(List.of(new JsonMapper().readTree(agent)), ROLLOUT).getFirst().signals())
                 .containsExactly("drift: age has moved");
     }
+
+    private static Figures.Metric metric(String json) throws IOException {
+        String agent = "{\"analyses\": [{\"rollout\": \"" + ROLLOUT + "\", \"metrics\": [" + json + "]}]}";
+        return Figures.of(List.of(new JsonMapper().readTree(agent)), ROLLOUT).getFirst().metrics().getFirst();
+    }
+
+    @Test
+    void a_chat_models_quantile_shows_its_value_and_unit() throws IOException {
+        assertThat(metric("""
+                {"name": "token_ms", "kind": "quantile", "quantile": 0.5, "canary": {"n": 40, "value": 31.256}}""")
+                .canary()).isEqualTo(new Figures.Arm(40, "31.3 ms", "p50"));
+    }
+
+    @Test
+    void harm_that_is_proven_has_no_range_that_seems_to_deny_it() throws IOException {
+        assertThat(metric("""
+                {"kind": "rate", "difference": {"estimate": 1, "low": -0.8, "high": 1, "provenBeforeRange": true}}""")
+                .range()).startsWith("proven worse").doesNotContain("better");
+    }
 }

@@ -2,6 +2,7 @@ package io.althing.console.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.answer.Need;
 import io.althing.console.Overview;
 import io.althing.console.action.RollbackButtons;
 import io.althing.console.layout.PageLayout;
@@ -24,7 +25,7 @@ class PastRolloutsTest {
         town.rollout(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
         assertThat(overview(town).needs())
-                .extracting(Overview.Need::link).containsOnlyOnce("/console/rollouts/" + first);
+                .extracting(Need::link).containsOnlyOnce("/console/rollouts/" + first);
     }
 
     @Test

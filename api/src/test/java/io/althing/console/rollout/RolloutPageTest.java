@@ -123,7 +123,8 @@ class RolloutPageTest {
                 .contains("would be refused: no region has served another");
         town.live(Town.V2);
         assertThat(RollbackButtons.of(town.state(), Town.DIGITS, FRAME).words())
-                .endsWith("that is v2: ap-south, eu-west, us-east will serve digits v1 to everybody.");
+                .startsWith("v2 is served. Roll it back to v1?")
+                .endsWith("As of now: ap-south, eu-west, us-east will serve digits v1 to everybody.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.althing.console.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.answer.Need;
 import io.althing.console.Overview;
 import io.althing.console.layout.PageLayout;
 import io.althing.registry.Rollout;
@@ -35,7 +36,7 @@ class UnrecoveredUsersTest {
     private List<String> unrecovered() {
         var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).needs().stream()
-                .map(Overview.Need::words).filter(words -> words.contains("did not recover")).toList();
+                .map(Need::words).filter(words -> words.contains("did not recover")).toList();
     }
 
     private void reports(Region region, boolean recovered) {

@@ -1,8 +1,10 @@
 package io.althing.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.view.FormerNames;
 import io.althing.client.Answers;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -76,6 +78,9 @@ final class EntriesCommand implements Callable<Integer> {
             table.print(cluster.out(), "no entry fits");
         }
         cluster.out().flush();
+        Stream.ofNullable(filter.filter().fields().get(EntryField.MODEL))
+                .flatMap(model -> FormerNames.lines(FormerNames.of(client, ModelName.of(model))).stream())
+                .forEach(line -> cluster.progress(line + "; its entries until then have that name"));
         if (next.isPresent()) {
             cluster.progress("stopped at the limit of " + limit + "; there may be more entries: raise --limit");
         }

@@ -132,7 +132,8 @@ public final class CatalogViews {
     /** The versions that are made from one, that have it as their base, and that have it as a component. */
     record Offspring(List<VersionId> children, List<VersionId> microVersions, List<Dependency> componentOf) {}
 
-    static void wholeVersion(VersionStatus version, Offspring offspring, PrintWriter out) {
+    /** @param parent in words */
+    static void wholeVersion(VersionStatus version, Offspring offspring, Optional<String> parent, PrintWriter out) {
         ModelVersion row = version.row();
         edited(version, out);
         out.println("registered: " + row.createdAt() + version.registeredBy().map(" by "::concat).orElse(""));
@@ -147,7 +148,7 @@ public final class CatalogViews {
             out.println("its inputs and outputs are not known, so it cannot be rolled out");
         }
         row.metrics().forEach((name, value) -> out.println("metric " + name + ": " + value));
-        madeOf(row.lineage(), out);
+        madeOf(row.lineage(), parent, out);
         if (!offspring.children().isEmpty() || version.hasDependents().isEmpty()) {
             out.println(
                     "made from this: " + (offspring.children().isEmpty() ? "no version" : some(offspring.children())));
@@ -170,12 +171,12 @@ public final class CatalogViews {
                 + t.fill().map(fill -> ", filled with " + JsonNodes.tree(fill)).orElse("")));
     }
 
-    private static void madeOf(Lineage lineage, PrintWriter out) {
+    private static void madeOf(Lineage lineage, Optional<String> parent, PrintWriter out) {
         List<String> lines = Stream.concat(Stream.of(line("base", lineage.base()), line("code", lineage.code()),
                 line("components", lineage.components().map(Views::join)), line("dataset", lineage.dataset()),
                 line("datasets", lineage.datasets().map(Views::join)),
                 line("features", lineage.features().map(Views::join)),
-                line("parent", lineage.parent()), line("run", lineage.run()), line("trainer", lineage.trainer()))
+                line("parent", parent), line("run", lineage.run()), line("trainer", lineage.trainer()))
                 .flatMap(Optional::stream),
                 lineage.parameters().entrySet().stream().map(p -> "parameter " + p.getKey() + ": " + p.getValue()))
                 .toList();

@@ -8,6 +8,8 @@ import io.althing.answer.TargetStatus;
 import io.althing.answer.VersionStatus;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.cli.options.TimeOption;
+import io.althing.cli.view.FormerNames;
+import io.althing.cli.view.Needs;
 import io.althing.cli.view.Views;
 import io.althing.client.Answers;
 import io.althing.client.Answers.Decoded;
@@ -21,12 +23,14 @@ import io.althing.client.Listing;
 import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.history.Period;
+import io.althing.page.Moment;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +170,9 @@ public final class ModelCommands {
         Answers.items(serving).forEach(whole.putArray("serving")::add);
         Answers.items(versions).forEach(whole.putArray("versions")::add);
         return cluster.print(whole, (_, out) -> {
+            Needs.print(Needs.of(client, model), Integer.MAX_VALUE, out);
             CatalogViews.model(found.as(ModelStatus.class), out);
+            FormerNames.lines(FormerNames.of(client, model)).forEach(out::println);
             Views.targets(Answers.items(TargetStatus.class, serving), out);
             CatalogViews.versions(Answers.items(VersionStatus.class, versions), CatalogViews.NO_VERSIONS, out);
         });
@@ -176,7 +182,8 @@ public final class ModelCommands {
     int history(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Option(names = "--at", paramLabel = "INSTANT", description = "what regions served then, like 2026-01-31T12:00:00Z; a day means its start in UTC (default: all periods)") Optional<String> at) {
         String path = "/v1/models/" + model + "/history"
-                + at.map(text -> TimeOption.read("--at", text).toString())
+                + at.map(text -> Moment.read(text, Instant.now()).orElseGet(() -> TimeOption.read("--at", text))
+                        .toString())
                         .map(instant -> "?at=" + URLEncoder.encode(instant, StandardCharsets.UTF_8)).orElse("");
         String none = at.isPresent()
                 ? "no region served " + model + " then; `althing model history " + model + "` shows when any did"

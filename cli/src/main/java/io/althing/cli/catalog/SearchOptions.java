@@ -2,6 +2,7 @@ package io.althing.cli.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.catalog.Condition;
+import io.althing.catalog.MadeOf;
 import io.althing.catalog.Order;
 import io.althing.catalog.Stage;
 import io.althing.cli.options.TimeOption;
@@ -10,7 +11,6 @@ import io.althing.client.ExitCode;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.registry.Dependency;
-import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +100,7 @@ final class SearchOptions {
                     .one("features", features, Dependency::new).one("component", component, Dependency::new)
                     .one("base", base, VersionId::new)
                     .one("run", run, Function.identity()).one("code", code, Function.identity())
-                    .one("dataset", dataset.map(digest -> digest.replaceFirst("^sha256:", "")), Sha256::new)
+                    .one("dataset", dataset, MadeOf::digest)
                     .one("sort", sort, Order::of);
         }
     }

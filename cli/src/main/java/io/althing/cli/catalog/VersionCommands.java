@@ -12,6 +12,7 @@ import io.althing.answer.VersionStatus;
 import io.althing.catalog.Condition;
 import io.althing.cli.artifact.RegisteredModel;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.view.FormerNames;
 import io.althing.client.Answers;
 import io.althing.client.Answers.Decoded;
 import io.althing.client.ApiClient;
@@ -27,7 +28,9 @@ import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
 import io.althing.files.EditedText;
+import io.althing.history.Names;
 import io.althing.registry.Dependency;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.VersionRef;
 import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.catalog.Alias;
@@ -323,8 +326,9 @@ public final class VersionCommands {
         String path = "/v1/models/" + model + "/versions/" + version;
         Decoded<VersionStatus> found = client.need(ApiRequest.get(path)).decoded(VersionStatus.class);
         var whole = (ObjectNode) found.json();
-        Answers.items(VersionRef.class, Listing.first(client, path + "/children", Integer.MAX_VALUE, false)).stream()
-                .map(child -> child.version().value()).forEach(whole.putArray("children")::add);
+        ModelVersion row = found.value().row();
+        Names names = FormerNames.of(client, model);
+        children(client, row, names).map(VersionId::value).forEach(whole.putArray("children")::add);
         if (found.value().hasDependents().isPresent()) {
             Answers.items(VersionRef.class, Listing.all(client, SEARCH + "?model=" + model + "&base=" + version, false))
                     .forEach(micro -> whole.withArrayProperty("microVersions").add(micro.version().value()));
@@ -334,7 +338,27 @@ public final class VersionCommands {
                             .add(Dependency.on(user.model(), user.version()).value()));
         }
         return cluster.print(found, (shown, out) -> CatalogViews.wholeVersion(shown,
-                Answers.read(CatalogViews.Offspring.class, whole), out));
+                Answers.read(CatalogViews.Offspring.class, whole), parent(client, row, names), out));
+    }
+
+    /** Lineage has the name that a parent had at the time. */
+    private static Stream<VersionId> children(ApiClient client, ModelVersion parent, Names names) {
+        if (names.renames().isEmpty()) {
+            return Answers.items(VersionRef.class, Listing.first(client,
+                    "/v1/models/" + parent.model() + "/versions/" + parent.version() + "/children", Integer.MAX_VALUE,
+                    false)).stream()
+                    .map(VersionRef::version);
+        }
+        return names.all(parent).stream()
+                .flatMap(name -> Answers.items(VersionStatus.class,
+                        Listing.all(client, SEARCH + "?model=" + parent.model() + "&parent=" + name, false)).stream())
+                .map(VersionStatus::row).filter(child -> names.isParent(parent, child)).map(ModelVersion::version);
+    }
+
+    private static Optional<String> parent(ApiClient client, ModelVersion child, Names names) {
+        return names.parentWords(child, name -> Answers
+                .find(client, "/v1/models/" + child.model() + "/versions/" + name, VersionStatus.class)
+                .map(VersionStatus::row));
     }
 
     @Command(description = "Change a version's description. Its files, inputs, outputs, metrics and lineage never change.")
@@ -379,9 +403,7 @@ public final class VersionCommands {
     int rename(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version, @Parameters(paramLabel = "NEW_NAME") VersionId to) {
         CatalogChanges changes = CatalogChanges.of(cluster, model, version);
-        List<VersionId> children = changes.children();
         ApiResponse renamed = changes.rename(to.value());
-        warnOfOrphans(cluster, version, children);
         return cluster.print(renamed,
                 (json, out) -> out.println("renamed " + model + " " + version + " to " + to));
     }

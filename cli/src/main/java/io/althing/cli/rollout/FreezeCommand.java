@@ -5,6 +5,7 @@ import io.althing.cli.options.ClusterOptions;
 import io.althing.cli.view.Views;
 import io.althing.client.Answers.Decoded;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -139,5 +140,14 @@ public final class FreezeCommand implements Callable<Integer> {
 
     private static String joined(String before, List<?> names, String none) {
         return names.isEmpty() ? none : before + Views.join(names);
+    }
+
+    /** The freezes that have not ended; none if the node refuses to tell. */
+    static List<Freeze> active(ApiClient client) {
+        try {
+            return client.newest(ApiRequest.get(PATH + "?consistency=local")).items(Freeze.class);
+        } catch (ApiProblemException _) {
+            return List.of();
+        }
     }
 }

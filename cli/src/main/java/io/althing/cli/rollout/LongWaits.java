@@ -1,5 +1,6 @@
 package io.althing.cli.rollout;
 
+import io.althing.answer.AgentPage;
 import io.althing.answer.RolloutStatus;
 import io.althing.registry.Rollout.State;
 import io.althing.registry.RolloutOutcome;
@@ -53,7 +54,7 @@ final class LongWaits {
                     || now - all.get(key) >= LASTING.toNanos())) {
                 boolean loads = rule.equals("unconfirmed") && loading.test(region);
                 lines.put(loads ? key + " loading" : key,
-                        loads ? region + " is loading " + whole.rollout().version() : detail);
+                        loads ? AgentPage.loadingWords(region, whole.rollout().version()) : detail);
             } else if (rule.equals("not-running") && shownState.equals(Optional.of(State.PAUSED))) {
                 // the event of a pause offers a resume, a waiver and an abort without these
                 wait.cautions().forEach(caution -> lines.put(caution, caution));

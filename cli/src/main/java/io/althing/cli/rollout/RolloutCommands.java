@@ -8,6 +8,7 @@ import io.althing.cli.catalog.QuarantineWarning;
 import io.althing.cli.catalog.RollbackNews;
 import io.althing.cli.catalog.Withdrawal;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.view.FormerNames;
 import io.althing.cli.view.RolloutShares;
 import io.althing.cli.view.Views;
 import io.althing.client.Answers;
@@ -15,6 +16,7 @@ import io.althing.client.Answers.Decoded;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
@@ -179,8 +181,11 @@ public final class RolloutCommands {
         QuarantineWarning.print(cluster, client, row);
         return cluster.print(shown, (whole, out) -> {
             RolloutShares shares = RolloutShares.readIfTold(client, row);
-            Views.rollout(whole, shares, out);
             List<String> left = shares.left(whole);
+            if (!left.isEmpty() || !whole.regions(RegionRollout::left).isEmpty()) {
+                rollback(client, rollout).ifPresent(words -> out.println(Views.oneLine(words) + "."));
+            }
+            Views.rollout(AgentWaits.told(client, whole), shares, out);
             if (!left.isEmpty()) {
                 out.println(row.model() + " " + row.version() + " has since been rolled back, stopped or replaced in "
                         + Views.join(left) + RolloutResult.whereToLook(row));
@@ -192,22 +197,30 @@ public final class RolloutCommands {
         });
     }
 
+    /** The part of a postmortem that tells of a rollback. */
+    record RolledBack(Optional<String> rollback) {}
+
+    /** Empty if the node does not say. */
+    private static Optional<String> rollback(ApiClient client, RolloutId rollout) {
+        try {
+            ApiResponse answer = client.send(ApiRequest.get("/v1/rollouts/" + rollout + "/postmortem").briefly());
+            return answer.ok() ? answer.as(RolledBack.class).rollback() : Optional.empty();
+        } catch (UserError _) {
+            return Optional.empty();
+        }
+    }
+
     /** What each of the region's agents says of its analysis, the leader first; nothing if they cannot be asked. */
     private static List<String> analyses(ApiClient client, Region region, RolloutId rollout) {
-        try {
-            List<AgentPage> agents = client.only(region.value()).need(ApiRequest.get("/v1/agents").briefly())
-                    .items(AgentPage.class);
-            return agents.stream().sorted(AgentPage.LEADER_FIRST)
-                    .flatMap(agent -> agent.analyses().stream().filter(analysis -> analysis.rollout().equals(rollout))
-                            .map(analysis -> analysis.reason() + analysis.figures()
-                                    .filter(figures -> !figures.isEmpty()).map("; "::concat).orElse(""))
-                            .filter(reason -> !reason.isEmpty())
-                            .map(reason -> region + "'s analysis" + (agents.size() > 1 ? by(agent) : "") + ": "
-                                    + reason))
-                    .toList();
-        } catch (UserError e) {
-            return List.of();
-        }
+        List<AgentPage> agents = AgentWaits.agents(client, region);
+        return agents.stream().sorted(AgentPage.LEADER_FIRST)
+                .flatMap(agent -> agent.analyses().stream().filter(analysis -> analysis.rollout().equals(rollout))
+                        .map(analysis -> analysis.reason() + analysis.figures()
+                                .filter(figures -> !figures.isEmpty()).map("; "::concat).orElse(""))
+                        .filter(reason -> !reason.isEmpty())
+                        .map(reason -> region + "'s analysis" + (agents.size() > 1 ? by(agent) : "") + ": "
+                                + reason))
+                .toList();
     }
 
     private static String by(AgentPage agent) {
@@ -218,12 +231,22 @@ public final class RolloutCommands {
     int list(@Mixin ClusterOptions cluster,
             @Option(names = "--model", paramLabel = "MODEL", description = "only those of this model") Optional<ModelName> model,
             @Option(names = "--active", description = "only those still under way") boolean active) {
-        String path = "/v1/rollouts?consistency=linearizable" + (active ? "&active=true" : "")
-                + model.map(m -> "&model=" + m).orElse("");
-        JsonNode rollouts = Listing.newestFirst(cluster.reader(), path, "requestedAt");
+        ApiClient client = cluster.reader();
+        String path = "/v1/rollouts?consistency=linearizable" + (active ? "&active=true" : "");
+        ObjectNode rollouts = Listing.newestFirst(client, path + model.map(m -> "&model=" + m).orElse(""),
+                "requestedAt");
+        model.filter(_ -> !active).stream().flatMap(name -> FormerNames.of(client, name).former().stream())
+                .flatMap(name -> Answers
+                        .items(Listing.newestFirst(client, path + "&model=" + name.model(), "requestedAt"))
+                        .filter(item -> name.includes(Answers.read(Rollout.class, item).requestedAt())))
+                .forEach(rollouts.withArrayProperty("items")::add);
         // a deleted model keeps its rollouts, so only an empty list may mean a mistyped name
         model.filter(m -> Answers.items(rollouts).findAny().isEmpty()).ifPresent(cluster::readerOf);
-        return cluster.printItems(rollouts, Rollout.class, Views::rollouts);
+        return cluster.printItems(rollouts, Rollout.class, (rows, out) -> Views.rollouts(rows,
+                rows.stream().anyMatch(row -> row.state() == Rollout.State.RUNNING)
+                        ? FreezeCommand.active(client)
+                        : List.of(),
+                out));
     }
 
     @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. With -o json it prints one object a line: the rollout, its events, and the rollout at its end. It outlasts a lost node or quorum.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {

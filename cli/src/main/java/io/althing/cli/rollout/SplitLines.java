@@ -6,9 +6,8 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
 import java.util.List;
-import java.util.Optional;
 
-/** How the splits stand at routers other than the gateway, a line each. Only the node that an agent talks to knows. */
+/** How the splits stand at routers other than the gateway. Only the node that an agent talks to knows. */
 final class SplitLines {
     private SplitLines() {}
 
@@ -23,15 +22,8 @@ final class SplitLines {
     }
 
     private static List<String> of(List<AgentPage> agents) {
-        return agents.stream().flatMap(agent -> agent.splits().orElse(List.of()).stream()
-                .map(split -> agent.region() + agent.name().map(", agent "::concat).orElse("") + ": " + line(split)))
+        return agents.stream().flatMap(agent -> AgentPage.Split.words(agent.splits().orElse(List.of())).stream()
+                .map(line -> agent.region() + agent.name().map(", agent "::concat).orElse("") + ": " + line))
                 .distinct().toList();
-    }
-
-    private static String line(AgentPage.Split split) {
-        Optional<AgentPage.Repair> last = split.repairs().stream().reduce((_, later) -> later);
-        return "the split of " + split.model() + " at " + split.router() + " is " + split.state()
-                + split.awaited().map(": "::concat).orElse("")
-                + last.map(repair -> "; repaired at " + repair.at() + ", when " + repair.found()).orElse("");
     }
 }

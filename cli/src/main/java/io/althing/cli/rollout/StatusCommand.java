@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.answer.ClusterStatus;
 import io.althing.answer.RegionStatus;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.view.Needs;
 import io.althing.cli.view.Views;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
@@ -14,8 +15,6 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
-import io.althing.registry.Alarm;
-import io.althing.registry.Freeze;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -28,15 +27,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 @Command(name = "status", description = "Show every region's node, leader, lag and what it serves, with freezes and alarms.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
         "0:every region answers and has a leader"})
 public final class StatusCommand implements Callable<Integer> {
     private static final int SERVER_ERRORS = 500;
+    /** So many needs, and so many rows of what is served, leave one screen. */
+    private static final int NEEDS = 6;
+    private static final int ROWS = 12;
     private static final Duration LATE = Duration.ofSeconds(2);
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--all", description = "list all that needs a person, and every model")
+    private boolean all;
 
     /** @param refused whether the node answered, and refused to tell */
     private record Failure(String error, Optional<String> cause, boolean refused) {
@@ -97,6 +103,9 @@ public final class StatusCommand implements Callable<Integer> {
         if (cluster.json()) {
             cluster.write(nodes.stream().map(Node::json).toList());
         } else {
+            if (!answered.isEmpty()) {
+                Needs.print(Needs.of(client.asking(answered)), all ? Integer.MAX_VALUE : NEEDS, cluster.out());
+            }
             print(nodes);
             if (answered.isEmpty()) {
                 cluster.out().flush();
@@ -104,8 +113,8 @@ public final class StatusCommand implements Callable<Integer> {
             }
             serving(client.asking(answered));
             answered.forEach(place -> SplitLines.at(client.asking(List.of(place))).forEach(cluster.out()::println));
-            FreezeCommand.print(list(client.asking(answered), FreezeCommand.PATH, Freeze.class), cluster.out());
-            AlarmCommands.print(list(client.asking(answered), AlarmCommands.PATH, Alarm.class), cluster.out());
+            FreezeCommand.print(FreezeCommand.active(client.asking(answered)), cluster.out());
+
         }
         cluster.out().flush();
         boolean well = nodes.stream().allMatch(node -> node.status().flatMap(ClusterStatus::leader).isPresent());
@@ -193,20 +202,11 @@ public final class StatusCommand implements Callable<Integer> {
         return status.leader().isPresent() ? "follower" : "no leader";
     }
 
-    /** None if they are refused. A refusal has just been told, and so has that all regions are out of date. */
-    private static <T> List<T> list(ApiClient client, String path, Class<T> type) {
-        try {
-            return client.newest(ApiRequest.get(path + "?consistency=local")).items(type);
-        } catch (ApiProblemException _) {
-            return List.of();
-        }
-    }
-
     private void serving(ApiClient client) {
         try {
             List<RegionStatus> regions = cluster.readLocally(client, "/v1/regions").items(RegionStatus.class);
             cluster.out().println();
-            Views.regions(regions, cluster.out());
+            Views.serving(regions, all ? Integer.MAX_VALUE : ROWS, cluster.out());
         } catch (ApiProblemException e) {
             cluster.progress("what the regions serve cannot be read: " + e.text());
         }

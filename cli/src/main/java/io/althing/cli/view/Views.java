@@ -8,7 +8,9 @@ import io.althing.client.TextTable;
 import io.althing.history.Period;
 import io.althing.history.SuccessRate;
 import io.althing.page.People;
+import io.althing.page.Words;
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Freeze;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
@@ -23,10 +25,12 @@ import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** How the registry's resources look to a person. */
@@ -70,12 +74,21 @@ public final class Views {
         targets.forEach(s -> s.unmet().orElse(List.of()).forEach(lack -> out.println("warning: " + lack)));
     }
 
-    public static void rollouts(List<Rollout> rollouts, PrintWriter out) {
+    /** @param freezes those that have not ended */
+    public static void rollouts(List<Rollout> rollouts, List<Freeze> freezes, PrintWriter out) {
         TextTable table = new TextTable("ROLLOUT", "MODEL", "VERSION", "KIND", "STATE", "POLICY SET", "REQUESTED BY",
                 "WHY");
-        rollouts.forEach(r -> table.row(r.id(), r.model(), r.version(), word(r.kind()), word(r.state()), r.policySet(),
-                People.of(r.requestedBy(), r.requesters()), r.why()));
+        rollouts.forEach(
+                r -> table.row(r.id(), r.model(), r.version(), word(r.kind()), state(r, freezes), r.policySet(),
+                        People.of(r.requestedBy(), r.requesters()), r.why()));
         table.print(out, "no rollouts; `althing rollout start MODEL VERSION` requests one");
+    }
+
+    private static String state(Rollout rollout, List<Freeze> freezes) {
+        return rollout.state() == State.RUNNING
+                ? Words.state(rollout.state(), rollout.scope(),
+                        region -> freezes.stream().anyMatch(freeze -> freeze.covers(rollout.model(), region)))
+                : word(rollout.state());
     }
 
     public static void rolloutHead(Rollout rollout, PrintWriter out) {
@@ -131,10 +144,10 @@ public final class Views {
     /** @param none what to say if there are no periods */
     public static void history(List<Period> periods, String none, PrintWriter out) {
         TextTable table = new TextTable("REGION", "VERSION", "USERS", "FROM", "TO", "REQUESTED BY", "APPROVED BY",
-                "WHY");
+                "AUDIT ENTRY", "WHY");
         periods.forEach(p -> table.row(p.region(), p.version(),
                 p.to().isPresent() ? "up to " + percent(p.highestWeightBasisPoints()) : percent(p.weightBasisPoints()),
-                p.from(), orDash(p.to()), p.requestedBy(), orDash(join(p.approvedBy())), p.why()));
+                p.from(), orDash(p.to()), p.requestedBy(), orDash(join(p.approvedBy())), p.auditIndex(), p.why()));
         table.print(out, none);
     }
 
@@ -154,18 +167,41 @@ public final class Views {
     }
 
     public static void regions(List<RegionStatus> regions, PrintWriter out) {
+        serving(regions, Integer.MAX_VALUE, out);
+        regions.forEach(region -> region.advice().ifPresent(out::println));
+        silentAgents(regions, out);
+    }
+
+    /** With more rows than that, only those with a canary or without a confirmation, and each region's counts. */
+    public static void serving(List<RegionStatus> regions, int rows, PrintWriter out) {
+        List<TargetStatus> all = regions.stream().flatMap(region -> region.serving().stream()).toList();
         TextTable table = new TextTable("REGION", "MODEL", "STABLE", "CANARY", "WEIGHT", "CONFIRMED");
+        Consumer<TargetStatus> row = s -> table.row(s.region(), s.model(), orDash(s.stable()),
+                orDash(s.canary().map(CanaryShare::version)), share(s), actual(s.target()));
+        if (all.size() > rows) {
+            all.stream().filter(target -> !quiet(target))
+                    .sorted(Comparator.comparing(TargetStatus::confirmed).thenComparing(TargetStatus::model))
+                    .limit(rows)
+                    .forEach(row);
+            table.print(out, "no model has a canary, a fault or an unconfirmed change");
+            regions.forEach(region -> out.println(region.region() + " serves " + region.served().size() + " models, "
+                    + region.serving().stream().filter(target -> quiet(target) && target.stable().isPresent()).count()
+                    + " without a canary or a fault"));
+            out.println("`althing status --all` lists every model");
+            return;
+        }
         for (RegionStatus region : regions) {
             if (region.serving().isEmpty()) {
                 table.row(region.region(), "-", "-", "-", "-", "-");
             }
-            region.serving().forEach(s -> table.row(region.region(), s.model(), orDash(s.stable()),
-                    orDash(s.canary().map(CanaryShare::version)), share(s), actual(s.target())));
+            region.serving().forEach(row);
         }
         table.print(out, "no regions");
-        regions.forEach(region -> ProbationLines.print(region.serving(), out));
-        regions.forEach(region -> region.advice().ifPresent(out::println));
-        silentAgents(regions, out);
+        ProbationLines.print(all, out);
+    }
+
+    private static boolean quiet(TargetStatus target) {
+        return target.confirmed() && target.canary().isEmpty() && target.target().fault().isEmpty();
     }
 
     /** A region confirms without its silent agents, so its confirmation says nothing of their users. */

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
+import io.althing.registry.HowTo;
 import io.althing.registry.Question;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -132,8 +133,8 @@ public final class ToldWaits {
         String left = InconclusiveDecisions.of(state, place.part()).flatMap(Question::measuresUntil)
                 .map(until -> until - Silence.now(state)).filter(millis -> millis > 0 && !frozen && !brief)
                 .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
-                        + " s more before it asks again; to keep it then all the same: althing rollout resume " + id
-                        + " --without-evidence --reason TEXT")
+                        + " s more before it asks again; to keep it then all the same: "
+                        + HowTo.resumeWithoutEvidence(id))
                 .orElse("");
         return Optional.of(new Words(Wait.FAILING,
                 place.region() + " has seen " + place.rollout().version() + " fail, and waits until it answers" + left

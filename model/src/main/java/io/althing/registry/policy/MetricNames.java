@@ -62,6 +62,11 @@ public final class MetricNames {
         return MEASURED.contains(metric.name()) && metric.labelWindowMillis().isEmpty();
     }
 
+    /** Whether its values are milliseconds. */
+    public static boolean inMillis(String metric) {
+        return metric.startsWith(LATENCY) || metric.equals(TOKEN_MILLIS);
+    }
+
     /** Whether a language model may well have no value of it: not every one has prices, answers in JSON or is rated. */
     public static boolean mayBeAbsent(String metric) {
         return MEASURED.contains(metric) || RATINGS.contains(metric);

@@ -181,7 +181,7 @@ public final class Signals {
     }
 
     /** Whether the test has proven the harm with too few users for an interval that shows it. */
-    static boolean aheadOfInterval(AgentStatus.Metric metric) {
+    public static boolean aheadOfInterval(AgentStatus.Metric metric) {
         // what failed may be an slo, or of a quantile the whole distribution or a dry run's earlier step
         boolean otherCause = metric.rule().slo().isPresent() || (metric.rule().kind() == MetricRule.Kind.QUANTILE
                 && (allowed(metric) == 0 || metric.rule().mode() == MetricRule.Mode.DRY_RUN));
