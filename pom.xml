@@ -91,6 +91,7 @@
     <!-- quick, long or all -->
     <test.stage>quick</test.stage>
     <excluded.groups>soak</excluded.groups>
+    <test.timeout>15m</test.timeout>
   </properties>
 
   <dependencyManagement>
@@ -750,6 +751,8 @@
           <excludedGroups>${excluded.groups}</excludedGroups>
           <systemPropertyVariables>
             <test.stage>${test.stage}</test.stage>
+            <!-- a test that hangs fails by name, and the others still run; tests tagged "soak" need -Dtest.timeout=10h -->
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             <jqwik.database>target/jqwik-database</jqwik.database>
             <java.awt.headless>true</java.awt.headless>
             <junit.jupiter.displayname.generator.default>org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores</junit.jupiter.displayname.generator.default>

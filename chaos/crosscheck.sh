@@ -7,7 +7,7 @@
 #   chaos/crosscheck.sh build                                              the verifiers only
 #   chaos/crosscheck.sh serve WORK-DIR VKEY-FILE                           a litewitness until standard input ends
 #
-# Exit codes: 0 all verified, 77 no Go from 1.25 on to build them with, else something is wrong and was printed.
+# Exit codes: 0 all verified, 77 the verifiers cannot be installed, else something is wrong and was printed.
 set -euo pipefail
 
 here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -15,20 +15,23 @@ tools=${ALTHING_VERIFIERS:-$here/target/verifiers}
 fsck=github.com/transparency-dev/tessera/cmd/fsck@v1.0.4
 litewitness=filippo.io/torchwood/cmd/litewitness@v0.11.0
 
+skip() {
+    echo "crosscheck: skipped, $1" >&2
+    exit 77
+}
+
 need_go() {
     local version
     version=$(go env GOVERSION 2>/dev/null | sed -n 's/^go1\.\([0-9]*\).*/\1/p') || true
-    if [ -z "$version" ] || [ "$version" -lt 27 ]; then
-        echo "crosscheck: skipped, Go 1.27 or newer is needed to build the verifiers" >&2
-        exit 77
-    fi
+    [ "${version:-0}" -ge 27 ] || skip "Go 1.27 or newer is needed to build the verifiers"
 }
 
 build() {
     need_go
     mkdir -p "$tools"
-    [ -x "$tools/fsck" ] || GOBIN=$tools go install "$fsck"
-    [ -x "$tools/litewitness" ] || GOBIN=$tools go install "$litewitness"
+    [ -x "$tools/fsck" ] || GOBIN=$tools go install "$fsck" || skip "$fsck cannot be installed"
+    [ -x "$tools/litewitness" ] || GOBIN=$tools go install "$litewitness" || skip "$litewitness cannot be installed"
+    (cd "$here/go" && go mod download) || skip "the modules of $here/go cannot be downloaded"
     (cd "$here/go" && go build -o "$tools/crosscheck" .)
 }
 

@@ -10,6 +10,10 @@
   <name>Althing :: region-agent</name>
   <description>A region's agent: policy files, telemetry, canary analysis and votes</description>
 
+  <properties>
+    <althing.test.jvm>${althing.test.hot}</althing.test.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.althing</groupId>

@@ -185,7 +185,7 @@ class ArtifactSourcesTest {
     }
 
     private static Function<Peers, ArtifactSources> waiting(Duration timeout) {
-        return peers -> new ArtifactSources(peers.client(TIMEOUT), peers, timeout);
+        return peers -> new ArtifactSources(peers.client(Duration.ofSeconds(1)), peers, timeout);
     }
 
     /** A clock made of this stands still while the machine is busy. */

@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -193,12 +194,8 @@ public final class Chromium implements AutoCloseable {
     }
 
     public void await(String condition) throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (!holds(condition)) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("never so: " + condition + "\n" + value("location.href") + "\n" + text());
-            }
-            Thread.sleep(50);
+        if (!Poll.every(Duration.ofMillis(50)).atMost(Duration.ofMinutes(1)).until(() -> holds(condition))) {
+            throw new AssertionError("never so: " + condition + "\n" + value("location.href") + "\n" + text());
         }
     }
 
@@ -299,7 +296,7 @@ public final class Chromium implements AutoCloseable {
                     for (boolean dark : new boolean[]{false, true}) {
                         browser.window(width, 900, dark);
                         browser.open(URI.create(arguments[0]).resolve(path).toString());
-                        Thread.sleep(300);
+                        browser.value("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
                         browser.picture(folder.resolve(
                                 (path.equals("/") ? "overview" : path.replaceAll(".*/console/", "").replace('/', '-'))
                                         + "-" + width + (dark ? "-dark" : "") + ".png"));

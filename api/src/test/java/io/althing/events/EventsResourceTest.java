@@ -1,5 +1,6 @@
 package io.althing.events;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(60)
 class EventsResourceTest {
     @AutoClose
     private TestRegion region;
@@ -35,7 +36,7 @@ class EventsResourceTest {
     void start(@TempDir Path data) {
         var usual = Settings.on("127.0.0.1", 0);
         region = TestRegion.start(data, store -> store, new Settings(usual.host(), 0, 2, usual.maxBodyBytes(),
-                usual.deadline(), usual.readySilence(), usual.readyLag(), Duration.ofMillis(50),
+                usual.deadline(), usual.readySilence(), usual.readyLag(), Duration.ofMillis(500),
                 usual.anonymous(), usual.certificate(), Optional.empty()));
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
     }
@@ -189,11 +190,8 @@ class EventsResourceTest {
             assertThat(statusOfHead()).isEqualTo(429);
             open("/v1/events", "Authorization", "Bearer " + Town.ADMIN.id()).close();
             own.removeLast().close();
-            long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-            while (statusOfHead() == 429) {
-                assertThat(System.nanoTime()).as("the place of an ended stream is not given again").isLessThan(end);
-                Thread.sleep(20);
-            }
+            assertThat(Poll.every(Duration.ofMillis(20)).atMost(Duration.ofSeconds(20))
+                    .until(() -> statusOfHead() != 429)).as("the place of an ended stream is given again").isTrue();
         } finally {
             for (BufferedReader stream : own) {
                 stream.close();

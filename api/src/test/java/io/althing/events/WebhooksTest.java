@@ -1,5 +1,6 @@
 package io.althing.events;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,8 +52,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(60)
 class WebhooksTest {
+    private static final Poll SOON = Poll.every(Duration.ofMillis(5));
+
     private static final byte[] KEY = "a key of 24 bytes or so.".getBytes(StandardCharsets.UTF_8);
     private static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(KEY);
 
@@ -137,10 +140,12 @@ class WebhooksTest {
     }
 
     private void awaitBeginning() throws InterruptedException {
-        while (region.store().read(new Consistency.Local(),
-                state -> state.get(Table.DELIVERIES, "chat")).join().value().isEmpty()) {
-            Thread.sleep(5);
-        }
+        SOON.until(() -> next().isPresent());
+    }
+
+    private Optional<Long> next() {
+        return region.store().read(new Consistency.Local(), state -> state.get(Table.DELIVERIES, "chat")).join().value()
+                .map(delivery -> delivery.next());
     }
 
     @Test
@@ -148,10 +153,7 @@ class WebhooksTest {
         try (var hooks = open(List.of("rollout-moved"), true)) {
             awaitBeginning();
             register(0, Tile.FULL);
-            while (region.store().read(new Consistency.Local(), state -> state.get(Table.DELIVERIES, "chat")).join()
-                    .value().orElseThrow().next() < Tile.FULL) {
-                Thread.sleep(5);
-            }
+            assertThat(SOON.atMost(Duration.ofSeconds(25)).until(() -> next().orElseThrow() >= Tile.FULL)).isTrue();
         }
     }
 
@@ -199,14 +201,10 @@ class WebhooksTest {
             awaitBeginning();
             register(0, 1);
             var behind = meters.get("althing.webhook.behind.seconds").tag("webhook", "chat").gauge();
-            while (behind.value() == 0) {
-                Thread.sleep(5);
-            }
+            SOON.until(() -> behind.value() > 0);
             refusals.set(0);
             told(1);
-            while (behind.value() > 0) {
-                Thread.sleep(5);
-            }
+            SOON.until(() -> behind.value() == 0);
         }
     }
 

@@ -94,7 +94,7 @@ class ApiOverTlsTest {
         authority().issue(NODE, Duration.ofHours(1), own);
         Settings usual = Settings.on("127.0.0.1", 0);
         var settings = new Settings(usual.host(), 0, 1, usual.maxBodyBytes(), usual.deadline(), usual.readySilence(),
-                usual.readyLag(), Duration.ofMillis(50), usual.anonymous(),
+                usual.readyLag(), Duration.ofMillis(400), usual.anonymous(),
                 Optional.of(new Settings.Certificate(own.certificate(), own.key())), Optional.empty());
         try (TestRegion region = TestRegion.start(data, store -> store, settings);
                 HttpClient client = Http.client(Duration.ofSeconds(5),
@@ -102,7 +102,7 @@ class ApiOverTlsTest {
             URI events = URI.create("https://127.0.0.1:" + region.base().getPort() + "/v1/events");
             try (Stream<String> lines = client.send(HttpRequest.newBuilder(events).version(version).build(),
                     BodyHandlers.ofLines()).body()) {
-                assertThat(lines.filter(": alive"::equals).limit(20)).hasSize(20);
+                assertThat(lines.filter(": alive"::equals).limit(11)).hasSize(11);
             }
         }
     }

@@ -1,5 +1,8 @@
 package io.althing.resource;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -148,18 +151,18 @@ class PatienceTest {
     }
 
     @Test
+    @Tag("long")
     void a_slow_upload_gets_through_though_it_takes_longer_than_any_pause_may(@TempDir Path data) throws Exception {
-        var heartbeat = Duration.ofMillis(250);
+        var heartbeat = Duration.ofMillis(750);
         try (TestRegion region = region(data, heartbeat);
                 Socket slow = send(region, upload(Town.OPERATOR, ""))) {
             long begin = System.nanoTime();
-            int sent = 0;
-            while (sent < FILE.length()) {
-                int due = (int) Math.min(FILE.length(), (System.nanoTime() - begin) / 12_000);
-                write(slow, FILE.substring(sent, due));
-                sent = due;
-                Thread.sleep(20);
-            }
+            var sent = new AtomicInteger();
+            Poll.every(Duration.ofMillis(20)).until(() -> {
+                int due = (int) Math.min(FILE.length(), (System.nanoTime() - begin) / 32_000);
+                write(slow, FILE.substring(sent.getAndSet(due), due));
+                return due == FILE.length();
+            });
             assertThat(System.nanoTime() - begin).isGreaterThan(heartbeat.multipliedBy(8).toNanos());
             assertThat(answer(slow)).startsWith("HTTP/1.1 201");
         }

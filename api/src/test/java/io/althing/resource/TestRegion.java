@@ -235,8 +235,8 @@ public final class TestRegion implements AutoCloseable {
     public Receipt propose(Actor actor, Command command) {
         try {
             Receipt receipt = memory.propose(
-                    new Proposal("direct-" + requests++, actor, NODE, Optional.empty(), command), Duration.ofSeconds(5))
-                    .get(5, TimeUnit.SECONDS);
+                    new Proposal("direct-" + requests++, actor, NODE, Optional.empty(), command), Duration.ofMinutes(1))
+                    .get(1, TimeUnit.MINUTES);
             receipt.rejection().ifPresent(why -> {
                 throw new AssertionError(why.detail());
             });

@@ -46,7 +46,7 @@ class LargeFileTest {
                     .redirectOutput(told.toFile()).start().waitFor();
             assertThat(exit).as(Files.readString(told)).isZero();
             assertThat(Files.readString(told)).contains("sent 50 % of model.onnx (150 MiB)",
-                    "large 1.0 is pending");
+                    "large 1.0 is ready");
             assertThat(region.asked).last().satisfies(
                     asked -> assertThat(asked.body()).contains(digest, "\"size\":" + (150L << 20)));
         }

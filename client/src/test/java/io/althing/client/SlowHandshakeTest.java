@@ -35,14 +35,14 @@ class SlowHandshakeTest {
 
     @Test
     void a_slow_first_handshake_for_the_audit_log_is_tried_once_more() throws Exception {
-        assertConnectsTwice(Duration.ofMillis(700),
+        assertConnectsTwice(Duration.ofSeconds(1),
                 client -> assertThatThrownBy(client.log(client.places().getFirst())::checkpoint)
                         .isInstanceOf(HttpConnectTimeoutException.class));
     }
 
     @Test
     void a_slow_first_handshake_for_a_file_is_tried_once_more(@TempDir Path directory) throws Exception {
-        assertConnectsTwice(Duration.ofMillis(300),
+        assertConnectsTwice(Duration.ofSeconds(1),
                 client -> assertThatThrownBy(() -> client.fetch("/v1/artifacts/a", directory.resolve("a"), 1))
                         .hasMessageStartingWith("no region gives this file"));
     }
@@ -52,7 +52,7 @@ class SlowHandshakeTest {
         try (var unlistening = new Socket()) {
             unlistening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             URI down = URI.create("https://127.0.0.1:" + unlistening.getLocalPort());
-            assertConnectsTwice(Duration.ofMillis(700),
+            assertConnectsTwice(Duration.ofSeconds(1),
                     client -> assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models")))
                             .hasMessageEndingWith("no answer in time"),
                     new Endpoints.RegionEndpoint("ap-south", down, down, Optional.empty(), 0, 0));

@@ -1,5 +1,6 @@
 package io.althing.raft;
 
+import io.althing.time.Poll;
 import io.althing.raft.member.AdminFailure;
 import io.althing.registry.Town;
 import io.althing.registry.values.Region;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(Lifecycle.PER_CLASS)
 @MethodSource("schedules")
 class TroubledStoreTest extends RegistryStoreContract {
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final Poll PATIENTLY = Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1));
 
     @Parameter
     private FaultSchedule schedule = new FaultSchedule("", List.of());
@@ -87,12 +88,8 @@ class TroubledStoreTest extends RegistryStoreContract {
     }
 
     private void move() throws Exception {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (!handedOver(leader())) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("the lead could not be handed over");
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
+        if (!PATIENTLY.until(() -> handedOver(leader()))) {
+            throw new IllegalStateException("the lead could not be handed over");
         }
     }
 
@@ -117,15 +114,8 @@ class TroubledStoreTest extends RegistryStoreContract {
     }
 
     private Region leader() throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
-        while (System.nanoTime() < end) {
-            Optional<Region> leads = running().stream().filter(r -> cluster.store(r).status().leads()).findFirst();
-            if (leads.isPresent()) {
-                return leads.get();
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
-        throw new IllegalStateException("nobody leads");
+        return PATIENTLY.first(() -> running().stream().filter(r -> cluster.store(r).status().leads()).findFirst())
+                .orElseThrow(() -> new IllegalStateException("nobody leads"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -157,9 +158,7 @@ class GatewayHostTest {
     }
 
     private static void until(BooleanSupplier holds) throws InterruptedException {
-        for (Instant end = Instant.now().plusSeconds(60); !holds.getAsBoolean(); Thread.sleep(10)) {
-            assertThat(Instant.now()).isBefore(end);
-        }
+        assertThat(Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(holds::getAsBoolean)).isTrue();
     }
 
     /** Runs ONNX once it may. */

@@ -21,11 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplacedAgentVoteTest extends UsersStory {
     private static final String SHORT = steps("{setWeight: 25}, {pause: {duration: 2s}}");
 
-    private final Path directory;
-
     ReplacedAgentVoteTest(@TempDir Path directory) {
         super(directory);
-        this.directory = directory;
     }
 
     /** Another region, which has no users, keeps the rollout running and a vote open. */
@@ -54,7 +51,7 @@ class ReplacedAgentVoteTest extends UsersStory {
         world.passes(5_000);
         world.callVote(id);
         world.passes(300);
-        Files.delete(directory.resolve("memory-ap-southa").resolve("analysis-" + id + ".json"));
+        world.station(AP).loses(id);
         world.station(AP).restart();
         users.failing = 1;
         world.passes(4_000);
@@ -68,7 +65,7 @@ class ReplacedAgentVoteTest extends UsersStory {
         world.passes(5_000);
         world.callVote(id);
         world.passes(300);
-        Files.delete(directory.resolve("memory-ap-southa").resolve("analysis-" + id + ".json"));
+        world.station(AP).loses(id);
         world.station(AP).restart();
         users.failing = 1;
         world.passes(3_000);

@@ -142,15 +142,25 @@ class SimulatedChatTest {
 
     @Test
     @Tag("long")
+    void of_60_harmless_rollouts_no_more_than_alpha_are_rolled_back_and_nearly_all_are_promoted() {
+        nearlyAllArePromoted(60);
+    }
+
+    @Test
+    @Tag("soak")
     void of_300_harmless_rollouts_no_more_than_alpha_are_rolled_back_and_nearly_all_are_promoted() {
-        Map<AnalysisResult, Long> ends = IntStream.range(0, 300).parallel()
+        nearlyAllArePromoted(300);
+    }
+
+    private static void nearlyAllArePromoted(int rollouts) {
+        Map<AnalysisResult, Long> ends = IntStream.range(0, rollouts)
                 .mapToObj(seed -> new Rollout(seed, Canary.HARMLESS, false).run().result())
                 .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-        System.out.println("300 harmless rollouts: " + ends);
+        System.out.println(rollouts + " harmless rollouts: " + ends);
 
         assertThat(ends.getOrDefault(AnalysisResult.ROLLBACK, 0L) + ends.getOrDefault(AnalysisResult.INVALID, 0L))
-                .isLessThanOrEqualTo(Math.round(300 * POLICY.analysis().alphaRollback().doubleValue()));
-        assertThat(ends.get(AnalysisResult.PROMOTE)).isGreaterThanOrEqualTo(285);
+                .isLessThanOrEqualTo(Math.round(rollouts * POLICY.analysis().alphaRollback().doubleValue()));
+        assertThat(ends.get(AnalysisResult.PROMOTE)).isGreaterThanOrEqualTo(rollouts * 95 / 100);
     }
 
     @Test

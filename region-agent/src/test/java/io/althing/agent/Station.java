@@ -1,5 +1,9 @@
 package io.althing.agent;
 
+import io.althing.registry.values.RolloutId;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.port.AgentParts;
@@ -31,6 +35,7 @@ final class Station {
     boolean down;
     /** The agent's own policy file, once it has a name. */
     Optional<Path> file = Optional.empty();
+    private final Map<RolloutId, Supplier<byte[]>> analyses = new ConcurrentHashMap<>();
     private int starts;
     private Optional<String> called = Optional.empty();
     private Optional<Users> users = Optional.empty();
@@ -64,9 +69,10 @@ final class Station {
     }
 
     private RegionAgent agent() {
-        var settings = AgentSettings
-                .of(region, file.orElse(world.policyPath(region)), world.directory.resolve("memory-" + region + name))
-                .named(called);
+        var usual = AgentSettings.of(region, file.orElse(world.policyPath(region)),
+                world.directory.resolve("memory-" + region + name));
+        var settings = new AgentSettings(region, new LazyAnalyses(usual.files(), analyses), usual.refresh(),
+                usual.pulse()).named(called);
         var fresh = new RegionAgent(settings,
                 new AgentParts(link, router, host, users.map(Users::observed).orElse(traffic), journal,
                         world.signer(region), world.codecs().json(), world::time, host::run));
@@ -83,6 +89,11 @@ final class Station {
         }
         journal = journal();
         agent = agent();
+    }
+
+    /** What the agent kept of a rollout's analysis is gone. */
+    void loses(RolloutId rollout) {
+        assertThat(analyses.remove(rollout)).isNotNull();
     }
 
     /** Restarts the agent with its name and a copy of the region's policy file. */

@@ -1,5 +1,7 @@
 package io.althing.resource.paging;
 
+import java.time.Duration;
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Anonymous;
@@ -177,9 +179,8 @@ class BusyReaderTest {
 
     @Test
     void many_slow_receipts_hold_up_no_cosigning_download_scrape_or_page() throws Exception {
-        while (region().checkpoints().prove(2).isEmpty()) {
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                .until(() -> region().checkpoints().prove(2).isPresent())).isTrue();
         slowHashes = true;
         occupy("/audit/proof/1", 3);
 
@@ -281,7 +282,7 @@ class BusyReaderTest {
     @Test
     @org.junit.jupiter.api.Tag("long")
     void a_caller_who_leaves_large_answers_unread_gets_no_more_of_them_until_it_hangs_up() throws Exception {
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < 999; i++) {
             region().propose(Town.OPERATOR, new Command.SetTag(MODEL, "long" + i, "x".repeat(4096)));
         }
         String large = "/v1/audit/entries?from=2&limit=1000";

@@ -43,7 +43,7 @@ class BlamelessCanaryTest {
     @TempDir
     Path directory = Path.of("");
     @AutoClose
-    private final GatewayBed bed = new GatewayBed();
+    private final GatewayBed bed = GatewayBed.hasty();
 
     @BeforeEach
     void start() throws Exception {

@@ -51,8 +51,17 @@ final class GatewayBed implements AutoCloseable {
 
     /** @param namers who may say whom requests are for */
     GatewayBed(GatewaySettings.Namers namers) {
-        this.settings = Gateways.settings(Duration.ofMillis(300)).with(namers);
+        this(Gateways.settings(Duration.ofSeconds(4)).with(namers));
+    }
+
+    private GatewayBed(GatewaySettings settings) {
+        this.settings = settings;
         this.gateway = second(settings);
+    }
+
+    /** For candidates that hang: it soon asks the stable version too. So does a stall of the machine, which is why the usual bed waits longer. */
+    static GatewayBed hasty() {
+        return new GatewayBed(Gateways.settings(Duration.ofMillis(600)));
     }
 
     Gateway second(GatewaySettings other) {

@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import io.althing.time.Poll;
 import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
 import static io.althing.serving.route.TrafficRouterContract.V1;
@@ -38,7 +39,7 @@ class GatewayFallbackTest {
     @TempDir
     Path directory = Path.of("");
     @AutoClose
-    private final GatewayBed bed = new GatewayBed();
+    private final GatewayBed bed = GatewayBed.hasty();
 
     @BeforeEach
     void start() throws Exception {
@@ -183,9 +184,8 @@ class GatewayFallbackTest {
         for (int i = 0; i <= bed.settings().limits().threadsPerVersion(); i++) {
             assertThat(GatewayBed.version(bed.infer())).isEqualTo("v1");
         }
-        while (bed.models().asked.getOrDefault(V2, new AtomicInteger()).get() < 2) {
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                .until(() -> bed.models().asked.getOrDefault(V2, new AtomicInteger()).get() >= 2)).isTrue();
 
         bed.skip(Duration.ofSeconds(waitedSeconds));
         bed.models().free();
@@ -201,24 +201,18 @@ class GatewayFallbackTest {
         assertRepliedByStable("timeout");
         AtomicInteger asked = bed.models().asked.getOrDefault(V2, new AtomicInteger());
         int before = asked.get();
-        Optional<Admission> admission = Optional.empty();
         var own = new VersionBed(
                 bed.models().load(TrafficRouterContract.DIGITS, V2, ModelRuntimeContract.fixture(directory)));
         OipMessage body = OipMessage.json(GatewayBed.BODY.getBytes(StandardCharsets.UTF_8));
-        long end = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        while (!admission.equals(Optional.of(Admission.STUCK)) && System.nanoTime() < end) {
-            admission = Optional.of(own.ask(body, Duration.ofMillis(10), _ -> {}));
-            Thread.sleep(20);
-        }
+        Poll patiently = Poll.every(Duration.ofMillis(20)).atMost(Duration.ofMinutes(1));
 
-        assertThat(admission).contains(Admission.STUCK);
+        assertThat(patiently.result(() -> own.ask(body, Duration.ofMillis(10), _ -> {}), Admission.STUCK::equals))
+                .isEqualTo(Admission.STUCK);
         assertThat(asked).as("one a thread; the others' time was over before their turn").hasValue(before + 2);
         assertThat(own.hosted().close(Duration.ofMillis(10))).as("a running model is not freed").isFalse();
         int open = bed.models().open.get();
         bed.models().free();
-        while (bed.models().open.get() == open && System.nanoTime() < end) {
-            Thread.sleep(5);
-        }
+        patiently.until(() -> bed.models().open.get() != open);
         assertThat(bed.models().open).as("it is, once its last request has ended").hasValue(open - 1);
         own.close();
     }

@@ -28,7 +28,7 @@ class GatewayProbationTest {
     @TempDir
     Path directory = Path.of("");
     @AutoClose
-    private final GatewayBed bed = new GatewayBed();
+    private final GatewayBed bed = GatewayBed.hasty();
     private final OnProbation probation = new OnProbation(V2, V1,
             new ProbationEvidence(new Boundary.Absolute(new BigDecimal("0.01"))));
 

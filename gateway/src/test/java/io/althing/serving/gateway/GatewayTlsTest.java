@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.transport.NodeCertificates;
@@ -55,12 +56,9 @@ class GatewayTlsTest {
             Certificate first = PemFiles.certificates(own.certificate()).getFirst();
             assertThat(shown(port, own.authorities())).isEqualTo(first);
             authority.issue(AGENT, Duration.ofHours(1), own);
-            long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
             Certificate next = PemFiles.certificates(own.certificate()).getFirst();
-            while (!shown(port, own.authorities()).equals(next)) {
-                assertThat(System.nanoTime()).as("the old certificate is still shown").isLessThan(end);
-                Thread.sleep(100);
-            }
+            assertThat(Poll.every(Duration.ofMillis(100)).atMost(Duration.ofMinutes(1))
+                    .result(() -> shown(port, own.authorities()), next::equals)).isEqualTo(next);
         } finally {
             vertx.close().await();
         }

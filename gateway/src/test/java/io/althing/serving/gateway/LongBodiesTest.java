@@ -64,7 +64,7 @@ class LongBodiesTest {
             throws Exception {
         BodyRoom room;
         long all;
-        try (var bed = new GatewayBed()) {
+        try (var bed = GatewayBed.hasty()) {
             room = withHangingCandidate(bed, directory, mirrored);
             all = room.left();
 
@@ -77,7 +77,7 @@ class LongBodiesTest {
 
     @Test
     void a_copy_that_finds_no_room_is_an_arrival_and_its_caller_is_answered(@TempDir Path directory) throws Exception {
-        try (var bed = new GatewayBed()) {
+        try (var bed = GatewayBed.hasty()) {
             BodyRoom room = withHangingCandidate(bed, directory, true);
             assertThat(room.admitCopy(room.left() / 3)).isTrue();
 
@@ -91,7 +91,7 @@ class LongBodiesTest {
     @Test
     void a_caller_whose_body_finds_no_room_counts_as_turned_away_by_a_model_that_is_served(@TempDir Path directory)
             throws Exception {
-        try (var bed = new GatewayBed()) {
+        try (var bed = GatewayBed.hasty()) {
             bed.start(directory);
             bed.gateway().apply(stable(1, V1));
             BodyRoom room = bed.gateway().room();
@@ -111,7 +111,7 @@ class LongBodiesTest {
         try (var gzip = new GZIPOutputStream(packed)) {
             gzip.write(GatewayBed.BODY.getBytes(UTF_8));
         }
-        try (var bed = new GatewayBed(); var http = HttpClient.newHttpClient()) {
+        try (var bed = GatewayBed.hasty(); var http = HttpClient.newHttpClient()) {
             bed.start(directory);
             bed.gateway().apply(stable(1, V1));
             BodyRoom room = bed.gateway().room();

@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import io.althing.time.Poll;
 import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
@@ -37,7 +38,7 @@ class MirroredRequestTest {
     @TempDir
     Path directory = Path.of("");
     @AutoClose
-    private final GatewayBed bed = new GatewayBed();
+    private final GatewayBed bed = GatewayBed.hasty();
 
     @BeforeEach
     void start() throws Exception {
@@ -104,16 +105,14 @@ class MirroredRequestTest {
         bed.models().mood(V2, FakeModels.Mood.HANGS);
         bed.infer();
         bed.infer();
-        while (begun.get() < 2) {
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                .until(() -> begun.get() >= 2)).isTrue();
         // its two threads stay on requests that have only just begun, as those of a quick model with a queue do
         bed.skip(Duration.ofMinutes(-1));
 
         bed.infer();
-        while (seen(Arm.CANARY).isEmpty()) {
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                .until(() -> !seen(Arm.CANARY).isEmpty())).isTrue();
         bed.models().free();
         bed.gateway().apply(stable(4, V1));
         assertThat(bed.gateway().uninstall(DIGITS, V2)).isTrue();

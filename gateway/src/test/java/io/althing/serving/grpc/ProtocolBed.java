@@ -83,7 +83,7 @@ public abstract class ProtocolBed {
     private final Context caller = vertx.getOrCreateContext();
     private final HttpClient client = vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
-    protected final Gateway gateway = new Gateway(Gateways.settings(Duration.ofMillis(100)),
+    protected final Gateway gateway = new Gateway(Gateways.settings(Duration.ofSeconds(1)),
             new GatewayParts(vertx, models, new MemoryFences(), new TrafficObserver() {
                 @Override
                 public ArmObserver arm(ArmKey key) {

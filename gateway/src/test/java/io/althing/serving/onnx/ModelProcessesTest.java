@@ -1,5 +1,6 @@
 package io.althing.serving.onnx;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -372,10 +373,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
         Process process = Sandbox.of(512L << 20).start(List.of(), Littering.class.getName(), List.of());
         Path left = Path.of(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
 
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (Files.exists(left)) {
-            assertThat(System.nanoTime()).as(left + " is still there").isLessThan(end);
-            Thread.sleep(10);
-        }
+        Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(left));
+        assertThat(left).doesNotExist();
     }
 }

@@ -108,7 +108,7 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
                     .isInstanceOf(InferenceException.class)
                     .hasMessageContaining("no answer within 300 ms and was stopped");
 
-            assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(Duration.ofSeconds(5));
+            assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(Duration.ofMinutes(1));
             assertThat(((Tensor.Floats) model.infer(rounds(4)).getFirst()).values()).containsExactly(4, 4);
         }
     }

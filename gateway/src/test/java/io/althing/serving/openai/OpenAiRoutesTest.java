@@ -1,5 +1,6 @@
 package io.althing.serving.openai;
 
+import io.althing.time.Poll;
 import static io.althing.serving.openai.ChatBed.CHAT;
 import static io.althing.serving.openai.ChatBed.COMPLETIONS;
 import static io.althing.serving.openai.ChatBed.events;
@@ -90,11 +91,7 @@ class OpenAiRoutesTest {
     }
 
     private static void until(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.call()) {
-            assertThat(System.nanoTime() - deadline).as("the time beyond the deadline").isNegative();
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).until(condition::call)).isTrue();
     }
 
     private void canary(StandIn.Model model) throws Exception {

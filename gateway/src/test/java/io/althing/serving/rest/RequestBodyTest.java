@@ -1,5 +1,6 @@
 package io.althing.serving.rest;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.serving.oip.BodyRoom;
@@ -173,11 +174,7 @@ class RequestBodyTest {
         return socket;
     }
 
-    private void waitFor(long left) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (room.left() != left && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
-        assertThat(room.left()).isEqualTo(left);
+    private void waitFor(long left) throws InterruptedException {
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).result(room::left, now -> now == left)).isEqualTo(left);
     }
 }

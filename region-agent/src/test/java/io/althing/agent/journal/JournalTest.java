@@ -1,5 +1,7 @@
 package io.althing.agent.journal;
 
+import java.time.Duration;
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -211,9 +213,8 @@ class JournalTest {
             assertThat(journal.append(back(1))).isFalse();
             assertThat(journal.append(back(2))).isFalse();
             disk.stuck.countDown();
-            while (!journal.flush()) {
-                Thread.onSpinWait();
-            }
+            assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                    .until(journal::flush)).isTrue();
             assertThat(journal.entries()).extracting(JournalEntry::act).containsExactly(back(1), back(2),
                     new JournalAct.JournalledLate(1, 0), new JournalAct.JournalledLate(2, 0));
             assertThat(disk.lines).hasSize(4);

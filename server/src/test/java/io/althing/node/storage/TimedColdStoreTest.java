@@ -1,5 +1,6 @@
 package io.althing.node.storage;
 
+import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +37,7 @@ class TimedColdStoreTest {
     };
 
     @Test
-    void a_mount_that_hangs_holds_no_reader_for_long_and_is_read_again_when_it_answers() {
+    void a_mount_that_hangs_holds_no_reader_for_long_and_is_read_again_when_it_answers() throws Exception {
         var store = new TimedColdStore(mount, Duration.ofMillis(300));
         for (int i = 0; i < 30; i++) {
             assertThatThrownBy(() -> store.read("tile/entries/000")).isInstanceOf(IOException.class)
@@ -45,9 +46,8 @@ class TimedColdStoreTest {
         assertThat(reads).hasValueLessThan(2);
 
         answer.complete(BUNDLE);
-        while (!answers(store)) {
-            Thread.onSpinWait();
-        }
+        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1))
+                .until(() -> answers(store))).isTrue();
     }
 
     private static boolean answers(ColdStore store) {
