@@ -1,6 +1,5 @@
 package io.althing.console;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.page.Page;
+import io.althing.time.Poll;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -296,7 +296,8 @@ public final class Chromium implements AutoCloseable {
                     for (boolean dark : new boolean[]{false, true}) {
                         browser.window(width, 900, dark);
                         browser.open(URI.create(arguments[0]).resolve(path).toString());
-                        browser.value("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+                        browser.value(
+                                "new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
                         browser.picture(folder.resolve(
                                 (path.equals("/") ? "overview" : path.replaceAll(".*/console/", "").replace('/', '-'))
                                         + "-" + width + (dark ? "-dark" : "") + ".png"));

@@ -1,6 +1,5 @@
 package io.althing.events;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
@@ -8,6 +7,7 @@ import io.althing.registry.Town;
 import io.althing.registry.command.Command;
 import io.althing.registry.values.Sha256;
 import io.althing.resource.TestRegion;
+import io.althing.time.Poll;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;

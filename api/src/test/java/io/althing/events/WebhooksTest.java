@@ -1,6 +1,5 @@
 package io.althing.events;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import io.althing.store.ForwardingStore;
 import io.althing.store.Read;
 import io.althing.store.Receipt;
 import io.althing.store.StoreStatus;
+import io.althing.time.Poll;
 import io.althing.web.SharedSecret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,5 @@
 package io.althing.resource;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -17,6 +14,7 @@ import io.althing.registry.values.Actor;
 import io.althing.registry.values.Blob;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;
+import io.althing.time.Poll;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.Socket;
@@ -32,7 +30,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

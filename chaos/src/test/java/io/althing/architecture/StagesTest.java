@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.althing.stages.CostlyClasses;
 import io.althing.stages.StageFilter;
 import io.althing.stages.StageFilter.Stage;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.launcher.TestIdentifier;
@@ -36,6 +37,7 @@ class StagesTest {
     void the_classes_that_make_a_test_long_exist() {
         assertThat(CostlyClasses.STARTERS)
                 .noneMatch(name -> ClassLoader.getSystemResource(name.replace('.', '/') + ".class") == null);
+        assertThat(Path.of("../region-agent/src/test/java", CostlyClasses.AGENTS.replace('.', '/') + ".java")).exists();
     }
 
     private static boolean tagged(TestIdentifier test) {

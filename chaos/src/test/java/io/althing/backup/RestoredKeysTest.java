@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The old cluster's directory has one key of eu-west, and the backup may know others. */
+@Tag("long")
 class RestoredKeysTest {
     private final Town town = Town.serving();
     private final Path dir;

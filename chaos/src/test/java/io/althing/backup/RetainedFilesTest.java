@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each region keeps the served v1 and the newest version, v3. ap-south has deleted v2, and eu-west is about to. */
+@Tag("long")
 class RetainedFilesTest {
     private static final Instant LATER = Town.NOON.plusSeconds(1);
     private static final Map<Region, List<FenceStore.Fence>> BACK_AT_V1 = Map.of(Town.AP,

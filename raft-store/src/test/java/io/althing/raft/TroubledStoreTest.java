@@ -1,6 +1,5 @@
 package io.althing.raft;
 
-import io.althing.time.Poll;
 import io.althing.raft.member.AdminFailure;
 import io.althing.registry.Town;
 import io.althing.registry.values.Region;
@@ -9,6 +8,7 @@ import io.althing.store.FaultSchedule;
 import io.althing.store.RegistryStore;
 import io.althing.store.RegistryStoreContract;
 import io.althing.store.TroubledStore;
+import io.althing.time.Poll;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.althing.agent;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +45,7 @@ import io.althing.serving.upstream.UpstreamRuntime;
 import io.althing.telemetry.Telemetry;
 import io.althing.telemetry.feedback.FeedbackJoin;
 import io.althing.telemetry.meter.TrafficMeters;
+import io.althing.time.Poll;
 import io.althing.web.FreePorts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Vertx;

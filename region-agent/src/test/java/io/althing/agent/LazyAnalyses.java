@@ -2,8 +2,6 @@ package io.althing.agent;
 
 import io.althing.agent.port.AgentFiles;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.values.Blob;
-import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import java.io.IOException;
@@ -15,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * An agent's files, but an analysis is packed only when a restart reads it. A story has thousands of checks, and packing and syncing each would
- * take half its time.
+ * take half its time. Nor is git started for each policy file.
  */
 record LazyAnalyses(AgentFiles disk, Map<RolloutId, Supplier<byte[]>> analyses) implements AgentFiles {
     @Override
@@ -46,11 +44,6 @@ record LazyAnalyses(AgentFiles disk, Map<RolloutId, Supplier<byte[]>> analyses) 
     @Override
     public Optional<Instant> policyWritten() {
         return disk.policyWritten();
-    }
-
-    @Override
-    public Optional<GitCommit> policyCommit(Blob file) {
-        return disk.policyCommit(file);
     }
 
     @Override

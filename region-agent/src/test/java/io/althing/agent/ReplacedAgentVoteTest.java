@@ -11,7 +11,6 @@ import io.althing.registry.Vote;
 import io.althing.registry.command.Event;
 import io.althing.registry.values.RolloutId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

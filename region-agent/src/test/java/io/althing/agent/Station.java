@@ -1,14 +1,13 @@
 package io.althing.agent;
 
-import io.althing.registry.values.RolloutId;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.port.AgentParts;
 import io.althing.agent.port.AgentStatus;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +16,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** One region's agent with everything around it. */
 final class Station {

@@ -15,12 +15,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-/** The test classes that use a process, a browser, a Raft node or the workshop, be it through their fixtures. Reads that from the class files. */
+/**
+ * The test classes that use a process, a browser, a Raft node, simulated agents or the workshop, be it through their fixtures. Reads that from the
+ * class files.
+ */
 public final class CostlyClasses {
     /** What starts a process or a Raft node. */
     public static final List<String> STARTERS = List.of("java.lang.ProcessBuilder", "io.althing.local.Processes",
             "io.althing.local.LocalCluster", "io.althing.node.NodeMain", "io.althing.node.AgentMain",
             "io.althing.raft.RaftNode", "io.althing.raft.registry.JraftStore");
+
+    /** The fixture that runs three regions' agents through minutes of simulated time. */
+    public static final String AGENTS = "io.althing.agent.World";
 
     private static final String WORKSHOP = "io.althing.chaos.";
     private static final Pattern TEST_CODE = Pattern.compile("/target/test-classes/|-tests\\.jar!/");
@@ -37,7 +43,7 @@ public final class CostlyClasses {
         var open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
             String name = open.remove();
-            if (STARTERS.contains(name) || name.startsWith(WORKSHOP)) {
+            if (STARTERS.contains(name) || name.equals(AGENTS) || name.startsWith(WORKSHOP)) {
                 return true;
             }
             uses.computeIfAbsent(name, _ -> usedBy(name, test.getClassLoader())).stream().filter(seen::add)

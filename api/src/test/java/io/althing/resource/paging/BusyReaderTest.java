@@ -1,7 +1,5 @@
 package io.althing.resource.paging;
 
-import java.time.Duration;
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Anonymous;
@@ -19,6 +17,7 @@ import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Read;
 import io.althing.store.RegistryStore;
+import io.althing.time.Poll;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.althing.serving.gateway;
 
-import io.althing.time.Poll;
 import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
 import static io.althing.serving.route.TrafficRouterContract.V1;
@@ -17,6 +16,7 @@ import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.TrafficRouterContract;
 import io.althing.serving.runtime.FakeModels;
 import io.althing.serving.runtime.ModelRuntimeContract;
+import io.althing.time.Poll;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

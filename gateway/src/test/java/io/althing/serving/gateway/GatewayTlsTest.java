@@ -1,6 +1,5 @@
 package io.althing.serving.gateway;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.transport.NodeCertificates;
@@ -9,6 +8,7 @@ import io.althing.raft.transport.PemFiles;
 import io.althing.raft.transport.TlsFiles;
 import io.althing.serving.route.MemoryFences;
 import io.althing.serving.runtime.FakeModels;
+import io.althing.time.Poll;
 import io.althing.web.Http;
 import io.althing.web.NodeTrust;
 import io.vertx.core.Vertx;

@@ -1,6 +1,5 @@
 package io.althing.serving.gateway;
 
-import io.althing.time.Poll;
 import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.FIRST;
@@ -16,6 +15,7 @@ import io.althing.serving.route.Bucketing;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.TrafficSplit;
 import io.althing.serving.runtime.FakeModels;
+import io.althing.time.Poll;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.althing.serving.onnx;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -21,6 +20,7 @@ import io.althing.serving.runtime.ModelRuntime;
 import io.althing.serving.runtime.ModelRuntimeContract;
 import io.althing.serving.runtime.TimeLimits;
 import io.althing.serving.runtime.WantedVersion;
+import io.althing.time.Poll;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

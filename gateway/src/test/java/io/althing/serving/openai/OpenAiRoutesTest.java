@@ -1,6 +1,5 @@
 package io.althing.serving.openai;
 
-import io.althing.time.Poll;
 import static io.althing.serving.openai.ChatBed.CHAT;
 import static io.althing.serving.openai.ChatBed.COMPLETIONS;
 import static io.althing.serving.openai.ChatBed.events;
@@ -22,6 +21,7 @@ import io.althing.serving.openai.StandIn.Fault;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.Bucketing;
+import io.althing.time.Poll;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;

@@ -1,10 +1,10 @@
 package io.althing.serving.rest;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.protocol.Reply;
+import io.althing.time.Poll;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -175,6 +175,8 @@ class RequestBodyTest {
     }
 
     private void waitFor(long left) throws InterruptedException {
-        assertThat(Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).result(room::left, now -> now == left)).isEqualTo(left);
+        assertThat(
+                Poll.every(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).result(room::left, now -> now == left))
+                .isEqualTo(left);
     }
 }

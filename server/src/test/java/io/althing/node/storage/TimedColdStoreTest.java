@@ -1,10 +1,10 @@
 package io.althing.node.storage;
 
-import io.althing.time.Poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.audit.ColdStore;
+import io.althing.time.Poll;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
