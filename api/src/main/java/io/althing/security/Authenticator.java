@@ -1,5 +1,7 @@
 package io.althing.security;
 
+import io.althing.registry.Cause;
+import io.althing.registry.Sentences;
 import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Sha256;
@@ -104,7 +106,8 @@ public interface Authenticator {
          */
         record Refused(String detail) implements Judgement {
             /** Nobody is known by this token. */
-            public static final Refused UNKNOWN = new Refused(AccessRefusal.TOKEN_UNKNOWN.wording());
+            public static final Refused UNKNOWN = new Refused(
+                    Sentences.of(Cause.Refused.of(AccessRefusal.TOKEN_UNKNOWN)));
         }
 
         /**
