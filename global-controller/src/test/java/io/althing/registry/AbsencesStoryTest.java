@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
@@ -47,7 +48,7 @@ class AbsencesStoryTest {
         List.of(AP, US).forEach(region -> town.monitored(id, region));
         town.confirmAll();
         town.absent(EU);
-        assertThat(town.rollout(id).why()).contains("not confirmed by eu-west");
+        assertCause(town.rollout(id).cause()).has(Cause.FellSilent.class, "eu-west");
         assertThat(town.stored(V2).quarantine()).isEmpty();
     }
 
@@ -57,7 +58,7 @@ class AbsencesStoryTest {
         RolloutId id = town.live(V2);
         town.absent(EU);
         town.rollout(V3);
-        assertThat(town.rollout(id).why()).contains("ended its monitoring; served everywhere but in eu-west");
+        assertCause(town.rollout(id).cause()).has(Cause.MonitoringReplaced.class).has(Cause.Partly.class);
     }
 
     @Test

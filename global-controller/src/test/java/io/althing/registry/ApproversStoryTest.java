@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -84,7 +85,7 @@ class ApproversStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
         town.passes(500);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).isEqualTo("not approved in time: 0 of 1 approvals came");
+        assertCause(town.rollout(id).cause()).is(Cause.NotApproved.class, 0, 1);
         assertThat(town.state().all(Table.ACTIVE_ROLLOUTS, "")).isEmpty();
         RolloutId next = town.rollout(Town.V2);
         assertThat(town.state().all(Table.DEADLINES, "")).as("an approved one has no deadline left").isEmpty();
@@ -103,7 +104,7 @@ class ApproversStoryTest {
         town.doesAt(Town.APPROVER, revision,
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, "the data is stale"));
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).isEqualTo("rejected by anna: the data is stale");
+        assertCause(town.rollout(id).cause()).is(Cause.Rejected.class, "anna", "the data is stale");
         town.rollout(Town.V3);
     }
 }

@@ -1,10 +1,12 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
@@ -40,12 +42,13 @@ class AskedAgainTest {
     void a_person_is_asked_once_in_each_step_that_is_held_up() {
         Town town = Town.serving();
         Command.ReportFinding held = askedAtTheStepBefore(town);
-        assertThat(town.refused(Town.agent(Town.AP), held).detail()).as("it is of the step before").contains("already");
+        assertCause(town.refused(Town.agent(Town.AP), held)).as("it is of the step before")
+                .has(RolloutRefusal.FINDING_TWICE);
         town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
         town.does(Town.agent(Town.AP), held);
         assertThat(town.rollout(held.rollout()).state()).isEqualTo(Rollout.State.PAUSED);
         goesOn(town, held.rollout());
-        assertThat(town.refused(Town.agent(Town.AP), held).detail()).contains("already");
+        assertCause(town.refused(Town.agent(Town.AP), held)).has(RolloutRefusal.FINDING_TWICE);
     }
 
     @Test
@@ -75,7 +78,7 @@ class AskedAgainTest {
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
         town.passes(2_000);
         assertThat(town.waits(id, Town.AP)).isEqualTo("evidence");
-        assertThat(town.refused(Town.agent(Town.AP), undecided).detail()).contains("more time");
+        assertCause(town.refused(Town.agent(Town.AP), undecided)).has(RolloutRefusal.MORE_TIME_GIVEN);
 
         town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
         town.does(Town.agent(Town.AP), undecided);

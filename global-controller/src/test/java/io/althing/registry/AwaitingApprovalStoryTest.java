@@ -1,11 +1,14 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RollbackRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
@@ -97,8 +100,8 @@ class AwaitingApprovalStoryTest {
             each.does(Town.OPERATOR, each.rollback(Optional.empty()));
             assertThat(each.target(Town.EU).stable()).contains(Town.V1);
             assertThat(each.stored(Town.V3).quarantine()).isEmpty();
-            assertThat(each.refused(Town.OPERATOR, each.rollback(Optional.empty())).detail())
-                    .startsWith("digits v2 is already rolled back");
+            assertCause(each.refused(Town.OPERATOR, each.rollback(Optional.empty())))
+                    .is(RollbackRefusal.GONE_EVERYWHERE, "digits", "v2");
             assertThat(each.rollout(fix).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
         }
     }
@@ -132,8 +135,8 @@ class AwaitingApprovalStoryTest {
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, "")) instanceof Outcome.Accepted;
     }
 
-    private static String waits(Town town, RolloutId id) {
-        return StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow().detail();
+    private static Wait waits(Town town, RolloutId id) {
+        return StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow();
     }
 
     @Test
@@ -142,7 +145,7 @@ class AwaitingApprovalStoryTest {
         mixed.agrees(Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.ADMIN,
                 List.of(), Optional.empty(), List.of())));
         RolloutId id = asked(mixed, Town.V2);
-        assertThat(waits(mixed, id)).startsWith("waits for 1 approval by admins and 1 approval by approvers other");
+        assertCause(waits(mixed, id)).is(Wait.Approval.class, 1, 1, 60000);
         assertThat(approves(mixed, id, Town.APPROVER)).isTrue();
         assertThat(approves(mixed, id, Town.person("abel", Actor.Role.APPROVER))).as("an admin is missing").isFalse();
         assertThat(approves(mixed, id, Town.ADMIN)).isTrue();
@@ -158,7 +161,7 @@ class AwaitingApprovalStoryTest {
             assertThat(before || approves(two, id, Town.APPROVER)).isTrue();
             two.does(Town.OPERATOR, two.rollback(Optional.of(two.rollout(id).version()), Town.EU));
             assertThat(two.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
-            assertThat(waits(two, id)).startsWith("waits for 1 approval by approvers");
+            assertCause(waits(two, id)).is(Wait.Approval.class, 0, 1, 60000);
             assertThat(approves(two, id, Town.person("abel", Actor.Role.APPROVER))).isTrue();
             assertThat(two.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
             two.does(Town.OPERATOR, new Command.AbortRollout(id, ""));
@@ -193,8 +196,8 @@ class AwaitingApprovalStoryTest {
         RolloutId id = asked(frozen, Town.V2);
         var urgent = new Command.PromoteRollout(id, "urgent");
         assertThat(frozen.asks(Town.OPERATOR, Optional.of(frozen.rollout(id).revision()), urgent))
-                .isInstanceOfSatisfying(Outcome.Rejected.class, r -> assertThat(r.rejection().detail())
-                        .contains("althing rollout approve"));
+                .isInstanceOfSatisfying(Outcome.Rejected.class,
+                        r -> assertCause(r.rejection()).has(RolloutRefusal.NO_STEPS_BEFORE_APPROVAL));
         approve(frozen, id);
         frozen.doesAt(Town.OPERATOR, frozen.rollout(id).revision(), urgent);
         frozen.advance(id, Town.AP);
@@ -210,7 +213,8 @@ class AwaitingApprovalStoryTest {
         apart.does(Town.OPERATOR, apart.rollback(Optional.of(Town.V2), Town.AP));
         apart.confirmAll();
         approve(apart, id);
-        assertThat(apart.part(id, Town.EU).why()).contains("allows 1 other versions", "[v1, v2]");
+        assertCause(apart.part(id, Town.EU).cause()).has(Cause.VersionSkew.class, 1).has(Cause.VersionSkew.class, "v1",
+                "v2");
         assertThat(apart.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
@@ -21,6 +22,8 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.FreezeId;
@@ -65,8 +68,8 @@ public class CatalogStoryTest {
                 .map(ref -> ref.version().value()).toList();
     }
 
-    private String undeletable(VersionId version) {
-        return town.refused(ADMIN, new CatalogCommand.DeleteVersion(DIGITS, version, "")).detail();
+    private Rejection undeletable(VersionId version) {
+        return town.refused(ADMIN, new CatalogCommand.DeleteVersion(DIGITS, version, ""));
     }
 
     @Test
@@ -85,16 +88,16 @@ public class CatalogStoryTest {
 
     @Test
     void what_is_served_or_may_be_returned_to_stays() {
-        assertThat(undeletable(V1)).contains("it is served in");
+        assertCause(undeletable(V1)).has(CatalogRefusal.VERSION_SERVED);
         RolloutId id = town.requests(V2);
-        assertThat(undeletable(V2)).contains("rollout " + id + " has not ended");
+        assertCause(undeletable(V2)).has(CatalogRefusal.ROLLOUT_UNFINISHED, id);
         town.does(OPERATOR, new Command.AbortRollout(id, "later"));
         town.live(V2);
-        assertThat(undeletable(V1)).contains("a rollback may return to it");
-        assertThat(town.refused(ADMIN, new CatalogCommand.RenameVersion(DIGITS, V1, new VersionId("old"))).detail())
-                .contains("a rollback may return to it");
-        assertThat(town.refused(ADMIN, new CatalogCommand.DeleteModel(DIGITS, "")).detail())
-                .contains("althing model stop digits");
+        assertCause(undeletable(V1)).has(CatalogRefusal.ROLLBACK_MAY_RETURN);
+        assertCause(town.refused(ADMIN, new CatalogCommand.RenameVersion(DIGITS, V1, new VersionId("old"))))
+                .has(CatalogRefusal.ROLLBACK_MAY_RETURN);
+        assertCause(town.refused(ADMIN, new CatalogCommand.DeleteModel(DIGITS, ""))).has(CatalogRefusal.MODEL_SERVED,
+                "digits");
     }
 
     @Test
@@ -102,14 +105,14 @@ public class CatalogStoryTest {
         town.doesAt(OPERATOR, 0, new Command.MoveAlias(DIGITS, new AliasName("next"), V3));
         town.does(OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, V3, "wrong data"));
         assertThat(town.state().all(Table.ALIASES, "")).isEmpty();
-        assertThat(town.refused(OPERATOR, Town.version(V3)).detail()).contains("was deleted");
+        assertCause(town.refused(OPERATOR, Town.version(V3))).has(CatalogRefusal.VERSION_EXISTED);
     }
 
     @Test
     void only_an_admin_deletes_a_model_that_was_served_and_only_once_regions_have_stopped() {
         var delete = new CatalogCommand.DeleteModel(DIGITS, "retired");
         town.does(ADMIN, new Command.StopServing(DIGITS, List.of(), "retired"));
-        assertThat(town.refused(ADMIN, delete).detail()).contains("not confirmed");
+        assertCause(town.refused(ADMIN, delete)).has(CatalogRefusal.STOP_UNCONFIRMED);
         town.confirmAll();
         assertThat(town.refused(OPERATOR, delete)).isInstanceOf(Rejection.NotPermitted.class);
         town.does(ADMIN, delete);
@@ -173,7 +176,7 @@ public class CatalogStoryTest {
     @Test
     void a_version_without_files_is_not_rolled_out() {
         var request = new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, added(DIGITS), List.of(), "");
-        assertThat(town.refused(OPERATOR, request).detail()).contains("only the address of its files");
+        assertCause(town.refused(OPERATOR, request)).has(RolloutRefusal.ONLY_AN_ADDRESS);
     }
 
     @Test
@@ -222,10 +225,9 @@ public class CatalogStoryTest {
         town.does(OPERATOR, new FreezeRollouts(new FreezeId(town.ulid()), Town.NOON.plusSeconds(86_400), List.of(),
                 List.of("churn"), "audit"));
 
-        assertThat(
-                town.refused(OPERATOR, new CatalogCommand.RenameModel(CHURN, new ModelName("free"), Optional.empty()))
-                        .detail())
-                .contains("althing unfreeze");
+        assertCause(
+                town.refused(OPERATOR, new CatalogCommand.RenameModel(CHURN, new ModelName("free"), Optional.empty())))
+                .has(CatalogRefusal.MODEL_FROZEN);
     }
 
     @Test
@@ -234,7 +236,7 @@ public class CatalogStoryTest {
         assertThat(VersionDetails.numbered(town.state(), DIGITS, 3).orElseThrow().version().value()).isEqualTo("4");
         town.does(OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, new VersionId("4"), ""));
 
-        assertThat(town.refused(OPERATOR, Town.version(new VersionId("3"))).detail()).contains("was deleted");
+        assertCause(town.refused(OPERATOR, Town.version(new VersionId("3")))).has(CatalogRefusal.VERSION_EXISTED);
         assertThat(added(DIGITS).value()).isEqualTo("5");
     }
 }

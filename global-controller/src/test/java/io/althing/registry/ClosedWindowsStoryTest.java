@@ -1,11 +1,13 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.RolloutId;
 import java.time.Duration;
@@ -31,9 +33,9 @@ class ClosedWindowsStoryTest {
         return policy -> policy.region().equals(Town.AP) ? policy.with(gates) : policy;
     }
 
-    private static String onSaturday(Town town) {
+    private static Rejection onSaturday(Town town) {
         town.at(SATURDAY);
-        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V2), Town.AP, 0)).detail();
+        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V2), Town.AP, 0));
     }
 
     @Test
@@ -51,8 +53,8 @@ class ClosedWindowsStoryTest {
         town.live(Town.V2);
         town.at(SATURDAY);
 
-        assertThat(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V1), Town.AP, 0))
-                .detail()).contains("takes no steps until");
+        assertCause(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(town.rollout(Town.V1), Town.AP, 0)))
+                .has(Wait.ClosedWindow.class, "not atLeast");
     }
 
     @Test
@@ -60,7 +62,7 @@ class ClosedWindowsStoryTest {
         Town town = Town.serving(inAsia(WEEKEND), g -> g);
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "retired"));
 
-        assertThat(onSaturday(town)).contains("takes no steps until 2026-01-05T08:00:00Z (weekend)");
+        assertCause(onSaturday(town)).has(Wait.ClosedWindow.class, "2026-01-05T08:00:00Z", "not atLeast", "weekend");
     }
 
     @Test
@@ -68,18 +70,18 @@ class ClosedWindowsStoryTest {
         Window nights = window(Window.Kind.ALLOW, "0 0 * * *", Duration.ofHours(8), "at night");
         Window days = window(Window.Kind.DENY, "0 0 2-16 1 *", Duration.ofDays(1), "freeze");
 
-        assertThat(onSaturday(Town.serving(inAsia(nights, FREEZE), g -> g)))
-                .contains("takes no steps until 2026-01-18T00:00:00Z (at night; freeze)");
-        assertThat(onSaturday(Town.serving(inAsia(days), g -> g)))
-                .contains("takes no steps until 2026-01-17T00:00:00Z (freeze)");
+        assertCause(onSaturday(Town.serving(inAsia(nights, FREEZE), g -> g))).has(Wait.ClosedWindow.class,
+                "2026-01-18T00:00:00Z", "not atLeast", "at night", "freeze");
+        assertCause(onSaturday(Town.serving(inAsia(days), g -> g))).has(Wait.ClosedWindow.class, "2026-01-17T00:00:00Z",
+                "not atLeast", "freeze");
     }
 
     @Test
     void very_many_windows_in_a_row_give_the_earliest_end() {
         Window minutes = window(Window.Kind.DENY, "* * * * 6,0", Duration.ofMinutes(1), "");
 
-        assertThat(onSaturday(Town.serving(inAsia(minutes), g -> g)))
-                .contains("takes no steps at least until 2026-01-03T12:40:00Z;");
+        assertCause(onSaturday(Town.serving(inAsia(minutes), g -> g))).has(Wait.ClosedWindow.class,
+                "2026-01-03T12:40:00Z", "atLeast");
     }
 
     @Test
@@ -91,6 +93,6 @@ class ClosedWindowsStoryTest {
 
         assertThat(town.asks(Town.OPERATOR, Optional.of(town.rollout(id).revision()),
                 new Command.PromoteRollout(id, ""))).isInstanceOfSatisfying(Outcome.Rejected.class,
-                        no -> assertThat(no.rejection().detail()).contains("no region", "waits for a person"));
+                        no -> assertCause(no.rejection()).has(RolloutRefusal.NOBODY_WAITS));
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.EU;
 import static io.althing.registry.Town.OPERATOR;
@@ -15,6 +16,8 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RegionRefusal;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
@@ -57,8 +60,8 @@ class FreezeStoryTest {
                 List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
     }
 
-    private String refusedStep(RolloutId id, Region region, int step) {
-        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, region, step)).detail();
+    private Rejection refusedStep(RolloutId id, Region region, int step) {
+        return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, region, step));
     }
 
     @Test
@@ -66,7 +69,7 @@ class FreezeStoryTest {
         RolloutId id = town.rollout(V2, AP);
         frozen(List.of());
         frozen(List.of(), "digits");
-        assertThat(refusedStep(id, AP, 0)).contains("the longest of 2 freezes that hold it");
+        assertCause(refusedStep(id, AP, 0)).is(Wait.Frozen.class, 2);
     }
 
     @Test
@@ -78,11 +81,11 @@ class FreezeStoryTest {
         town.passed(id, AP, true);
         FreezeId freeze = frozen(List.of());
 
-        assertThat(refusedStep(id, AP, 2)).contains("frozen until " + MONDAY, "weekend", "althing unfreeze " + freeze);
+        assertCause(refusedStep(id, AP, 2)).is(Wait.Frozen.class, freeze, MONDAY, "weekend");
         assertThat(town.asks(OPERATOR, Optional.of(town.rollout(id).revision()),
                 new Command.PromoteRollout(id, "urgent"))).isInstanceOf(Outcome.Rejected.class);
         town.at(MONDAY.minusSeconds(60));
-        assertThat(refusedStep(id, AP, 2)).contains("frozen");
+        assertCause(refusedStep(id, AP, 2)).has(Wait.Frozen.class);
         town.at(MONDAY);
         town.heartbeat(Town.AP);
         assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
@@ -92,7 +95,7 @@ class FreezeStoryTest {
     void a_rollout_that_is_requested_meanwhile_begins_when_the_freeze_is_lifted() {
         FreezeId freeze = frozen(List.of());
         RolloutId id = town.rollout(V2, AP);
-        assertThat(refusedStep(id, AP, 0)).contains("frozen");
+        assertCause(refusedStep(id, AP, 0)).has(Wait.Frozen.class);
         town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
         assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
     }
@@ -123,8 +126,8 @@ class FreezeStoryTest {
         town.confirmAll();
         var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
 
-        assertThat(town.refused(OPERATOR, fix).detail()).contains("also takes v2 from ap-south",
-                "althing rollback digits v2 --regions eu-west ");
+        assertCause(town.refused(OPERATOR, fix)).has(RolloutRefusal.ALSO_TAKES, "v2", "ap-south")
+                .has(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2").has(RollbackRefusal.REGIONS_OPTION, "eu-west");
 
         town.does(OPERATOR,
                 new Command.RollbackModel(Town.DIGITS, Optional.of(V2), Optional.empty(), List.of(EU), "a fix"));
@@ -155,12 +158,13 @@ class FreezeStoryTest {
         frozen(List.of(AP));
 
         assertThat(town.waits(id, AP)).contains("frozen");
-        assertThat(town.refused(Town.agent(AP), new Command.ReportStepPassed(id, AP,
-                Papers.regionPolicy(AP).steps().size(), Papers.evidence(99, 0), true, Town.signed(AP))).detail())
-                .contains("frozen");
-        assertThat(town.refused(OPERATOR,
-                new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V3, List.of(AP), "")).detail())
-                .contains("would end the monitoring of v2", "frozen", "rollout abort " + id);
+        assertCause(town.refused(Town.agent(AP), new Command.ReportStepPassed(id, AP,
+                Papers.regionPolicy(AP).steps().size(), Papers.evidence(99, 0), true, Town.signed(AP))))
+                .has(Wait.Frozen.class);
+        assertCause(town.refused(OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V3, List.of(AP), "")))
+                .has(RolloutRefusal.ENDS_FROZEN_MONITORING, "v2").has(Wait.Frozen.class)
+                .has(RolloutRefusal.ENDS_FROZEN_MONITORING, id);
     }
 
     @Test
@@ -176,11 +180,14 @@ class FreezeStoryTest {
 
     @Test
     void a_freeze_that_would_hold_nothing_is_refused() {
-        assertThat(town.refused(OPERATOR, freeze(List.of(), "digit")).detail()).contains("no model 'digit'");
-        assertThat(town.refused(OPERATOR, freeze(List.of(), "fraud-*")).detail()).contains("no model 'fraud-*'");
-        assertThat(town.refused(OPERATOR, freeze(List.of(new Region("mars")))).detail()).contains("no region 'mars'");
+        assertCause(town.refused(OPERATOR, freeze(List.of(), "digit"))).has(RolloutRefusal.FREEZE_OF_UNKNOWN_MODEL,
+                "digit");
+        assertCause(town.refused(OPERATOR, freeze(List.of(), "fraud-*"))).has(RolloutRefusal.FREEZE_OF_UNKNOWN_MODEL,
+                "fraud-*");
+        assertCause(town.refused(OPERATOR, freeze(List.of(new Region("mars")))))
+                .has(RolloutRefusal.FREEZE_OF_UNKNOWN_REGION, "mars");
         town.at(MONDAY);
-        assertThat(town.refused(OPERATOR, freeze(List.of())).detail()).contains("choose a time after");
+        assertCause(town.refused(OPERATOR, freeze(List.of()))).has(RolloutRefusal.FREEZE_END);
     }
 
     @Test
@@ -196,7 +203,7 @@ class FreezeStoryTest {
         town.does(limited, new UnfreezeRollouts(own.freeze(), List.of(), ""));
 
         IntStream.range(0, 60).forEach(i -> town.asks(limited, Optional.empty(), freeze(List.of(EU), "digits")));
-        assertThat(town.refused(limited, freeze(List.of(EU), "digits")).detail()).contains("there are 50 freezes");
+        assertCause(town.refused(limited, freeze(List.of(EU), "digits"))).has(RolloutRefusal.TOO_MANY_FREEZES, 50);
         frozen(List.of());
     }
 
@@ -206,12 +213,11 @@ class FreezeStoryTest {
         RolloutId id = town.rollout(V2, EU);
         town.passes(600_000);
 
-        assertThat(town.refused(Town.CONTROLLER, new Command.GiveUpRegion(EU)).detail())
-                .contains("no rollout has waited");
+        assertCause(town.refused(Town.CONTROLLER, new Command.GiveUpRegion(EU))).has(RegionRefusal.NOT_SILENT);
         assertThat(Silence.warning(town.state(), EU).orElseThrow()).endsWith("paused or frozen there");
         town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
         town.does(Town.CONTROLLER, new Command.GiveUpRegion(EU));
-        assertThat(town.part(id, EU).why()).contains("silent");
+        assertCause(town.part(id, EU).cause()).has(Cause.RegionSilent.class, "absent");
     }
 
     @Test
@@ -308,11 +314,11 @@ class FreezeStoryTest {
                 .endsWith("abort " + id + ". An abort also undoes the promotion in ap-south");
         var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
 
-        assertThat(town.refused(OPERATOR, fix).detail())
-                .endsWith("--regions eu-west --reason TEXT, then: althing rollout resume " + id);
+        assertCause(town.refused(OPERATOR, fix)).has(RollbackRefusal.REGIONS_OPTION, "eu-west")
+                .has(RollbackRefusal.ROLLBACK_COMMAND).endsWith(RolloutRefusal.THEN_RESUME, id);
         town.does(OPERATOR, town.rollback(Optional.of(V2), EU));
-        assertThat(town.refused(OPERATOR, fix).detail())
-                .endsWith("takes v2 from ap-south; to keep it there: althing rollout resume " + id);
+        assertCause(town.refused(OPERATOR, fix)).has(RolloutRefusal.ALSO_TAKES, "v2", "ap-south")
+                .endsWith(RolloutRefusal.KEEP_BY_RESUME, id);
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
         town.does(OPERATOR, fix);
         assertThat(town.target(AP).stable()).contains(V2);

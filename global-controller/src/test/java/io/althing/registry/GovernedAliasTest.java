@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.OPERATOR;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.catalog.GovernedAlias;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.VersionId;
@@ -49,9 +51,10 @@ class GovernedAliasTest {
     void nobody_moves_it_until_an_admin_deletes_the_tag() {
         var move = new Command.MoveAlias(DIGITS, CHAMPION, V2);
         var untag = new Command.DeleteTag(DIGITS, GovernedAlias.TAG);
-        assertThat(town.refused(ADMIN, move).detail()).contains("althing rollout start digits");
-        assertThat(town.refused(ADMIN, new Command.DeleteAlias(DIGITS, CHAMPION)).detail()).contains("follows");
-        assertThat(town.refused(OPERATOR, untag).detail()).contains("ask an admin");
+        assertCause(town.refused(ADMIN, move)).has(RolloutRefusal.ALIAS_IS_GOVERNED, "digits");
+        assertCause(town.refused(ADMIN, new Command.DeleteAlias(DIGITS, CHAMPION)))
+                .has(RolloutRefusal.ALIAS_IS_GOVERNED);
+        assertCause(town.refused(OPERATOR, untag)).has(RolloutRefusal.GOVERNED_TAG_NEEDS_ADMIN);
 
         town.does(ADMIN, untag);
         town.doesAt(OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), move);

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.artifact.InterfaceChange;
@@ -7,6 +8,7 @@ import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.artifact.IoSchema.Tensor;
 import io.althing.registry.command.Command;
 import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.util.List;
@@ -35,11 +37,10 @@ class InterfaceStoryTest {
         return town;
     }
 
-    private static String refusal(Town town, VersionId version) {
+    private static Rejection refusal(Town town, VersionId version) {
         return town
                 .refused(Town.OPERATOR,
-                        new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, version, List.of(), ""))
-                .detail();
+                        new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, version, List.of(), ""));
     }
 
     @Test
@@ -65,7 +66,7 @@ class InterfaceStoryTest {
         Town town = with(Town.serving(),
                 new IoSchema(List.of(new Tensor("input", "FP64", List.of(-1L, 65L)), REQUIRED_AGE), List.of(WHY)));
 
-        assertThat(refusal(town, V4)).contains("input 'input' changes from FP32[-1, 64] to FP64[-1, 65]",
+        assertThat(refusal(town, V4).detail()).contains("input 'input' changes from FP32[-1, 64] to FP64[-1, 65]",
                 "input 'age' is new and required", "output 'output' is gone", "althing model fork digits v4 NEW_NAME");
     }
 
@@ -74,7 +75,9 @@ class InterfaceStoryTest {
         Town town = with(Town.serving(), EXTENDED);
         town.live(V4);
 
-        assertThat(refusal(town, Town.V1)).contains("input 'age' is gone; output 'why' is gone", "--to v1");
+        assertCause(refusal(town, Town.V1))
+                .has(RolloutRefusal.BREAKS_CALLERS, "input 'age' is gone; output 'why' is gone")
+                .has(RolloutRefusal.RETURN_BY_ROLLBACK, "v1");
     }
 
     @Test

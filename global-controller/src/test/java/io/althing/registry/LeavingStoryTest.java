@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.EU;
@@ -13,6 +14,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.core.Leftovers;
@@ -36,9 +38,9 @@ class LeavingStoryTest {
         RolloutId id = town.rollout(V2);
         town.advance(id, AP);
         town.passes(2_000);
-        assertThat(waitsFor(id, AP)).contains("go on without ap-south");
+        assertCause(waitsFor(id, AP)).is(Wait.UnconfirmedStep.class, AP, "not strands", "not stop");
         town.does(OPERATOR, town.rollback(Optional.of(V2), US));
-        assertThat(waitsFor(id, AP)).doesNotContain("go on without").contains("the regions that wait for it");
+        assertCause(waitsFor(id, AP)).is(Wait.UnconfirmedStep.class, "strands");
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
         assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
     }
@@ -50,7 +52,7 @@ class LeavingStoryTest {
         town.advance(id, AP);
         town.confirm(AP);
         town.passes(2_000);
-        assertThat(waitsFor(id, AP)).doesNotContain("go on without").contains("the regions that wait for it");
+        assertCause(waitsFor(id, AP)).is(Wait.Evidence.class, "strands");
     }
 
     @Test
@@ -67,7 +69,7 @@ class LeavingStoryTest {
     void a_required_region_on_hold_is_not_said_to_have_rolled_back() {
         RolloutId id = europeRequiresAsia();
         town.does(OPERATOR, new Command.HoldRegion(AP, "repair"));
-        assertThat(town.part(id, EU).why()).isEqualTo("waited for ap-south, which left the rollout");
+        assertCause(town.part(id, EU).cause()).is(Cause.AwaitedLeft.class, "ap-south");
     }
 
     @Test
@@ -102,7 +104,7 @@ class LeavingStoryTest {
         RolloutId id = town.rollout(V2, AP, EU);
         town.advance(id, AP);
         town.passes(2_000);
-        assertThat(waitsFor(id, AP)).contains("the regions that wait for it");
+        assertCause(waitsFor(id, AP)).is(Wait.UnconfirmedStep.class, "strands");
     }
 
     @Test
@@ -174,7 +176,7 @@ class LeavingStoryTest {
         assertThat(targets()).containsExactly("v1", "v2", "v2");
         town.does(OPERATOR, toV1(V3));
         assertThat(targets()).containsExactly("v1", "v1", "v2");
-        assertThat(town.refused(OPERATOR, toV1(V3)).detail()).contains("already rolled back");
+        assertCause(town.refused(OPERATOR, toV1(V3))).has(RollbackRefusal.GONE_EVERYWHERE);
     }
 
     @Test
@@ -210,13 +212,11 @@ class LeavingStoryTest {
         RolloutId id = town.rollout(V3);
         town.advance(id, AP);
         town.passes(2_000);
-        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
-                .contains("if its agent stays away");
+        assertCause(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow()).is(Wait.UnconfirmedStep.class,
+                "not stop");
         town.cannotServe(AP, Town.V1, "gone");
-        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
-                .startsWith("ap-south cannot serve v1, which it needs beside v3 (gone); it may still serve v2.")
-                .contains("go on without ap-south: althing rollback digits v3 --regions ap-south", "allAtOnce")
-                .doesNotContain("agent stays away");
+        assertCause(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow()).is(Wait.NoStable.class, "v3", AP,
+                "not strands", "v1", "gone", "v2");
     }
 
     private static Command toV1(VersionId version, Region... regions) {
@@ -230,7 +230,7 @@ class LeavingStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
         town.absent(AP);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("served everywhere but in ap-south");
+        assertCause(town.rollout(id).cause()).has(Cause.Partly.class);
         assertThat(targets()).containsExactly("v1", "v2", "v2");
     }
 
@@ -279,7 +279,7 @@ class LeavingStoryTest {
         return town.rollout(V2);
     }
 
-    private String waitsFor(RolloutId id, Region region) {
-        return StepGates.next(town.state(), id, region, town.agreed()).orElseThrow().detail();
+    private Wait waitsFor(RolloutId id, Region region) {
+        return StepGates.next(town.state(), id, region, town.agreed()).orElseThrow();
     }
 }

@@ -19,30 +19,30 @@ class LifecycleTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # acts                                                                    | its last states
-            request v2, reject                                                        | awaiting approval, aborted
-            request v2, wait 61s                                                      | awaiting approval, aborted
-            request v2, rollback v2                                                   | awaiting approval, rolling back, rolled back
-            live v2                                                                   | awaiting approval, running, succeeded
-            rollout v2, abort                                                         | running, aborted
-            rollout v2, pause, resume                                                 | running, paused, running
-            rollout v2, pause, abort                                                  | paused, aborted
-            rollout v2, advance ap, pause, stop                                       | paused, rolling back
-            rollout v2, promote ap us, hold eu                                        | running, succeeded partly
-            stop, confirm, rollout v2 ap, advance ap, wait 6m                         | running, escalated
-            rollout v2, advance ap, rollback v2, confirm, recovered ap                | running, rolling back, rolled back, recovered
-            rollout v2, advance ap, rollback v2, confirm, unwell ap                   | rolled back, escalated
-            rollout v2, advance ap, rollback v2, wait 6m                              | rolling back, escalated
-            rollout v2, advance ap, rollback v2, abort, wait 6m                       | rolling back, aborted, escalated
-            monitoring eu, live v2, monitored eu, confirm                             | running, monitoring, succeeded
-            monitoring eu, live v2, request v3                                        | monitoring, succeeded
-            monitoring eu, live v2, rollback v2 ap, request v3                        | monitoring, succeeded partly
-            monitoring eu, live v2, fail eu, wait 31s                                 | monitoring, paused
-            monitoring eu, live v2, rollback v2                                       | monitoring, rolling back
-            monitoring eu, live v2, abort                                             | monitoring, aborted
-            monitoring-without-holdback eu, rollout v2 eu, promote eu, monitored eu, wait 6m | monitoring, escalated
-            live v2, rollback v2, wait 6m                                             | succeeded, escalated
-            rollout v2, promote ap us, hold eu, rollback v2, wait 6m                  | succeeded partly, escalated
+            # acts                                                                                                            | its last states
+            request v2, reject                                                                                                | awaiting approval, aborted
+            request v2, wait 61s                                                                                              | awaiting approval, aborted
+            request v2, rollback v2                                                                                           | awaiting approval, rolling back, rolled back
+            live v2                                                                                                           | awaiting approval, running, succeeded
+            rollout v2, abort                                                                                                 | running, aborted
+            rollout v2, pause, resume                                                                                         | running, paused, running
+            rollout v2, pause, abort                                                                                          | paused, aborted
+            rollout v2, advance ap, pause, stop                                                                               | paused, rolling back
+            rollout v2, promote ap us, hold eu                                                                                | running, succeeded partly
+            stop, confirm, rollout v2 ap, advance ap, wait 6m                                                                 | running, escalated
+            rollout v2, advance ap, rollback v2, confirm, recovered ap                                                        | running, rolling back, rolled back, recovered
+            rollout v2, advance ap, rollback v2, confirm, unwell ap                                                           | rolled back, escalated
+            rollout v2, advance ap, rollback v2, wait 6m                                                                      | rolling back, escalated
+            rollout v2, advance ap, rollback v2, abort, wait 6m                                                               | rolling back, aborted, escalated
+            policy monitoring eu, live v2, monitored eu, confirm                                                              | running, monitoring, succeeded
+            policy no-approvals, policy monitoring eu, live v2, request v3                                                    | monitoring, succeeded
+            policy no-approvals, policy monitoring eu, live v2, rollback v2 ap, request v3                                    | monitoring, succeeded partly
+            policy monitoring eu, live v2, fail eu, wait 31s                                                                  | monitoring, paused
+            policy monitoring eu, live v2, rollback v2                                                                        | monitoring, rolling back
+            policy monitoring eu, live v2, abort                                                                              | monitoring, aborted
+            policy no-holdback eu, rollout v2 eu, promote eu, monitored eu, wait 6m                                           | monitoring, escalated
+            live v2, rollback v2, wait 6m                                                                                     | succeeded, escalated
+            rollout v2, promote ap us, hold eu, rollback v2, wait 6m                                                          | succeeded partly, escalated
             rollout v2 ap, promote ap, rollout v2 us, advance us, rollback v2 us, confirm, recovered us, rollback v2, wait 6m | recovered, escalated
             """)
     void a_rollout(String acts, String states) {

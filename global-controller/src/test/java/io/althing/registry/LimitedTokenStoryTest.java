@@ -1,11 +1,17 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.AccessRefusal;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.PolicyRefusal;
+import io.althing.registry.refusal.RollbackRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
@@ -29,8 +35,9 @@ class LimitedTokenStoryTest {
     void a_rollout_in_one_region_ends_no_monitoring_in_the_others() {
         Town town = Town.serving(p -> Papers.approvedBy(0, p).with(new RegionPolicy.Monitoring(2_000, 60_000)), g -> g);
         RolloutId monitored = town.live(Town.V2);
-        assertThat(town.refused(EMIL, inEurope(town)).detail()).contains("in eu-west only")
-                .contains("monitoring in ap-south, eu-west, us-east");
+        assertCause(town.refused(EMIL, inEurope(town))).has(AccessRefusal.MODELS_IN_REGIONS, "eu-west")
+                .has(AccessRefusal.BEYOND_LIMITS)
+                .has(RolloutRefusal.A_ROLLOUT, "monitoring", "ap-south, eu-west, us-east");
         assertThat(town.rollout(monitored).state()).isEqualTo(Rollout.State.MONITORING);
         Town.REGIONS.forEach(r -> town.monitored(monitored, r));
         town.confirmAll();
@@ -43,10 +50,13 @@ class LimitedTokenStoryTest {
                 g.barrier(), g.bakeMillis(), 1, g.policyQuorum(), g.rollbackVote()));
         RolloutId id = town.rollout(Town.V2);
         town.advance(id, Town.EU);
-        assertThat(town.refused(EMIL, new Command.AbortRollout(id, "not here")).detail()).contains("in eu-west only");
-        assertThat(town.refused(EMIL, town.rollback(Optional.of(Town.V2))).detail()).contains("in eu-west only");
+        assertCause(town.refused(EMIL, new Command.AbortRollout(id, "not here")))
+                .has(AccessRefusal.MODELS_IN_REGIONS, "eu-west").has(AccessRefusal.BEYOND_LIMITS);
+        assertCause(town.refused(EMIL, town.rollback(Optional.of(Town.V2))))
+                .has(AccessRefusal.MODELS_IN_REGIONS, "eu-west").has(AccessRefusal.BEYOND_LIMITS);
         town.does(EMIL, town.rollback(Optional.of(Town.V2), Town.EU));
-        assertThat(town.part(id, Town.AP).why()).contains("eu-west rolled it back", "althing rollout start digits v2");
+        assertCause(town.part(id, Town.AP).cause()).has(Cause.WaveRolledBack.class, "eu-west")
+                .has(Cause.WaveRolledBack.class, "digits", "v2");
         Town.REGIONS.forEach(r -> assertThat(town.target(r).words()).isEqualTo("v1"));
         assertThat(town.stored(Town.V2).quarantine()).as("others may still roll it out").isEmpty();
     }
@@ -57,11 +67,11 @@ class LimitedTokenStoryTest {
         RolloutId id = town.rollout(Town.V2);
         var abort = new Command.AbortRollout(id, "harm");
         for (Command stop : List.of(abort, new Command.PauseRollout(id, "harm"))) {
-            assertThat(town.refused(EMIL, stop).detail()).contains("includes ap-south, us-east")
-                    .endsWith("althing rollback digits v2 --regions eu-west --reason TEXT");
+            assertCause(town.refused(EMIL, stop)).has(AccessRefusal.ROLLOUT_INCLUDES, "ap-south, us-east")
+                    .endsWith(AccessRefusal.TAKE_BACK_IN_OWN, "digits", "v2", "--regions eu-west");
         }
-        assertThat(town.refused(EMIL, new Command.PromoteRollout(id, "")).detail())
-                .endsWith("includes ap-south, us-east");
+        assertCause(town.refused(EMIL, new Command.PromoteRollout(id, ""))).endsWith(AccessRefusal.ROLLOUT_INCLUDES,
+                "ap-south, us-east");
 
         town.does(EMIL, town.rollback(Optional.of(Town.V2), Town.EU));
 
@@ -75,9 +85,11 @@ class LimitedTokenStoryTest {
         var stop = new Command.StopServing(Town.DIGITS, List.of(), "harm");
         Actor outlived = limited(List.of(), Town.EU, new Region("removed"));
         for (Command everywhere : List.of(town.rollback(Optional.of(Town.V2)), stop)) {
-            assertThat(town.refused(outlived, everywhere).detail()).endsWith("add --regions eu-west");
+            assertCause(town.refused(outlived, everywhere)).endsWith(AccessRefusal.FOR_EVERY_REGION,
+                    "--regions eu-west");
         }
-        assertThat(town.refused(limited(List.of("fraud-*"), Town.EU), stop).detail()).endsWith("in eu-west only");
+        assertCause(town.refused(limited(List.of("fraud-*"), Town.EU), stop))
+                .endsWith(AccessRefusal.MODELS_IN_REGIONS, "eu-west").has(AccessRefusal.BEYOND_LIMITS);
     }
 
     private static Actor limited(List<String> models, Region... regions) {
@@ -107,13 +119,14 @@ class LimitedTokenStoryTest {
             Town town = voting(scope);
             inAsia(town, Town.V2);
             Command.CallRollbackVote call = doubtsInEurope(town);
-            assertThat(town.refused(EMIL, call).detail()).contains("in eu-west only", "take v2 from ap-south.",
-                    "althing rollout abort " + call.rollout());
+            assertCause(town.refused(EMIL, call)).has(AccessRefusal.MODELS_IN_REGIONS, "eu-west")
+                    .has(AccessRefusal.BEYOND_LIMITS).has(RolloutRefusal.VOTE_REACHES, "v2", "ap-south")
+                    .has(RolloutRefusal.VOTE_REACHES, call.rollout());
             town.does(EMIL, new Command.AbortRollout(call.rollout(), "doubts"));
             assertThat(town.target(Town.EU).words()).isEqualTo("v1");
             assertThat(town.target(Town.AP).words()).isEqualTo("v2");
             assertThat(town.stored(Town.V2).quarantine()).isEmpty();
-            assertThat(town.refused(EMIL, call).detail()).contains("no region analyses its version");
+            assertCause(town.refused(EMIL, call)).has(RollbackRefusal.NOBODY_ANALYSES);
         }
     }
 
@@ -123,7 +136,7 @@ class LimitedTokenStoryTest {
         inAsia(town, Town.V2);
         inAsia(town, Town.V3);
         Command.CallRollbackVote call = doubtsInEurope(town);
-        assertThat(town.refused(EMIL, call).detail()).contains("take v2 from ap-south.");
+        assertCause(town.refused(EMIL, call)).has(RolloutRefusal.VOTE_REACHES, "v2", "ap-south");
         town.does(Town.OPERATOR, call);
     }
 
@@ -134,8 +147,8 @@ class LimitedTokenStoryTest {
         town.promote(id, Town.EU);
         town.does(Town.OPERATOR,
                 new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V2, List.of(Town.US), "next"));
-        assertThat(town.refused(EMIL, new Command.CallRollbackVote(id, "doubts")).detail())
-                .contains("take v2 from us-east.");
+        assertCause(town.refused(EMIL, new Command.CallRollbackVote(id, "doubts"))).has(RolloutRefusal.VOTE_REACHES,
+                "v2", "us-east");
     }
 
     @Test
@@ -162,7 +175,7 @@ class LimitedTokenStoryTest {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         var lift = new Command.LiftQuarantine(Town.DIGITS, Town.V2, "fine with me");
-        assertThat(town.refused(EMIL, lift).detail()).contains("every region could serve v2 again");
+        assertCause(town.refused(EMIL, lift)).has(RolloutRefusal.REACHES_ALL, "v2");
         town.does(Town.OPERATOR, lift);
     }
 
@@ -170,10 +183,10 @@ class LimitedTokenStoryTest {
     void a_tag_by_which_another_region_chooses_its_policy_stays() {
         Town town = Town.serving(p -> p.region().equals(Town.AP) ? p.with(List.of(gold(p))) : p, g -> g);
         town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "tier", "gold"));
-        assertThat(town.refused(EMIL, new Command.DeleteTag(Town.DIGITS, "tier")).detail())
-                .contains("by the tag tier ap-south chooses");
-        assertThat(town.refused(EMIL, new CatalogCommand.EditModel(Town.DIGITS, Optional.empty(), Optional.empty(),
-                List.of(), List.of("team", "tier"))).detail()).contains("by the tag tier ap-south chooses");
+        assertCause(town.refused(EMIL, new Command.DeleteTag(Town.DIGITS, "tier"))).has(RolloutRefusal.TAG_REACHES,
+                "tier", "ap-south");
+        assertCause(town.refused(EMIL, new CatalogCommand.EditModel(Town.DIGITS, Optional.empty(), Optional.empty(),
+                List.of(), List.of("team", "tier")))).has(RolloutRefusal.TAG_REACHES, "tier", "ap-south");
         town.does(EMIL, new Command.SetTag(Town.DIGITS, "team", "vision"));
     }
 
@@ -185,7 +198,7 @@ class LimitedTokenStoryTest {
     void a_token_is_limited_to_models_that_can_be_meant() {
         Town town = Town.formed();
         for (String models : List.of("*fraud", "a*b")) {
-            assertThat(town.refused(Town.ADMIN, token(models)).detail()).contains("for example fraud-*");
+            assertCause(town.refused(Town.ADMIN, token(models))).has(PolicyRefusal.MODEL_PATTERN);
         }
         town.does(Town.ADMIN, token("fraud-*"));
     }
@@ -201,7 +214,7 @@ class LimitedTokenStoryTest {
         town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "tier", "gold"));
         for (Command laxer : List.of(new Command.DeleteTag(Town.DIGITS, "tier"),
                 new Command.SetTag(Town.DIGITS, "tier", "tin"))) {
-            assertThat(town.refused(Town.OPERATOR, laxer).detail()).contains("less approval", "ask an admin");
+            assertCause(town.refused(Town.OPERATOR, laxer)).has(CatalogRefusal.TAG_SPARES_APPROVALS);
         }
         town.does(Town.ADMIN, new Command.DeleteTag(Town.DIGITS, "tier"));
     }
@@ -215,7 +228,7 @@ class LimitedTokenStoryTest {
         town.absent(Town.EU);
         town.does(Town.OPERATOR, gold);
 
-        assertThat(town.refused(Town.OPERATOR, untagged).detail()).contains("less approval in eu-west");
+        assertCause(town.refused(Town.OPERATOR, untagged)).has(CatalogRefusal.TAG_SPARES_APPROVALS, "eu-west");
         town.does(Town.ADMIN, untagged);
     }
 }

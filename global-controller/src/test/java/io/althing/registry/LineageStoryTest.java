@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
@@ -17,6 +18,8 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.RecordActivity;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.standing.Dependencies;
 import io.althing.registry.rules.standing.Retention;
@@ -101,8 +104,9 @@ public class LineageStoryTest {
     void a_rollout_is_refused_where_its_feature_set_is_not_served_and_waits_where_that_is_withdrawn() {
         VersionId version = withClicks();
         town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of(AP, US)));
-        assertThat(town.refused(OPERATOR, rollout(DIGITS, version)).detail())
-                .contains("clicks:12, which is not served in eu-west", "--regions ap-south,us-east");
+        assertCause(town.refused(OPERATOR, rollout(DIGITS, version)))
+                .has(RolloutRefusal.NEEDS_FEATURES, "clicks:12", "eu-west", "eu-west")
+                .has(RolloutRefusal.BEGIN_ELSEWHERE, "ap-south,us-east");
 
         RolloutId id = town.rollout(version, AP);
         town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(), ""));
@@ -122,9 +126,9 @@ public class LineageStoryTest {
         town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
         town.live(withClicks());
         var withdrawal = new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), "");
-        assertThat(town.refused(OPERATOR, withdrawal).detail()).contains("eu-west serves it");
+        assertCause(town.refused(OPERATOR, withdrawal)).has(CatalogRefusal.FEATURES_SERVE, "eu-west");
         town.live(V2);
-        assertThat(town.refused(OPERATOR, withdrawal).detail()).contains("may return to it");
+        assertCause(town.refused(OPERATOR, withdrawal)).has(CatalogRefusal.FEATURES_MAY_RETURN);
 
         town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), "the store has lost it"));
         assertThat(afterRollbackOf("v2")).isEqualTo("v4");
@@ -135,7 +139,7 @@ public class LineageStoryTest {
     @Test
     void a_component_must_be_stable_first() {
         ranker(V2);
-        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).contains("althing rollout start digits v2");
+        assertCause(town.refused(OPERATOR, rollout(RANKER, V1))).has(RolloutRefusal.START_COMMAND, "digits", "v2");
         town.live(V2);
         assertThat(town.does(OPERATOR, rollout(RANKER, V1))).hasAtLeastOneElementOfType(Event.RolloutRequested.class);
     }
@@ -147,12 +151,12 @@ public class LineageStoryTest {
         micro("v3.1", V3);
         var renamed = new ModelName("sorter");
         town.does(OPERATOR, new CatalogCommand.RenameModel(RANKER, renamed, Optional.empty()));
-        assertThat(town.refused(ADMIN, new CatalogCommand.DeleteVersion(DIGITS, V2, "")).detail())
-                .contains("component of sorter v1");
-        assertThat(town.refused(ADMIN, new CatalogCommand.DeleteModel(DIGITS, "")).detail())
-                .contains("component of sorter v1");
-        assertThat(town.refused(ADMIN, new CatalogCommand.RenameVersion(DIGITS, V3, new VersionId("x"))).detail())
-                .contains("base of v3.1");
+        assertCause(town.refused(ADMIN, new CatalogCommand.DeleteVersion(DIGITS, V2, "")))
+                .has(RolloutRefusal.USED_AS_COMPONENT, "sorter", "v1");
+        assertCause(town.refused(ADMIN, new CatalogCommand.DeleteModel(DIGITS, "")))
+                .has(RolloutRefusal.MODEL_IS_COMPONENT, "sorter", "v1");
+        assertCause(town.refused(ADMIN, new CatalogCommand.RenameVersion(DIGITS, V3, new VersionId("x"))))
+                .has(RolloutRefusal.USED_AS_BASE, "v3.1", "v3");
 
         town.does(ADMIN, new CatalogCommand.DeleteModel(renamed, ""));
         town.does(ADMIN, new CatalogCommand.DeleteModel(DIGITS, ""));
@@ -191,7 +195,8 @@ public class LineageStoryTest {
         town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
         ranker(V1);
         town.live(V2);
-        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).contains("needs the component digits v1");
+        assertCause(town.refused(OPERATOR, rollout(RANKER, V1))).has(RolloutRefusal.NEEDS_COMPONENT, "v1", "digits",
+                "v1");
     }
 
     @Test
@@ -209,8 +214,8 @@ public class LineageStoryTest {
         ranker(V2);
         town.promote(town.rollout(V2, EU), EU);
         town.confirmAll();
-        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).containsSubsequence("rollout watch",
-                "rollout start digits v2 --regions ap-south,us-east");
+        assertCause(town.refused(OPERATOR, rollout(RANKER, V1))).has(RolloutRefusal.AWAIT_COMPONENT)
+                .has(RolloutRefusal.START_COMMAND, "digits", "v2", "ap-south,us-east");
     }
 
     @Test
@@ -234,9 +239,9 @@ public class LineageStoryTest {
     @Test
     void a_micro_version_needs_a_full_base_that_the_region_has_served() {
         VersionId micro = micro("v2.1", V2);
-        assertThat(town.refused(OPERATOR, rollout(DIGITS, micro)).detail()).contains("could not return to its base v2");
-        assertThat(town.refused(OPERATOR, version(DIGITS, "v2.2", List.of(), List.of(), Optional.of(micro))).detail())
-                .contains("name v2 as the base");
+        assertCause(town.refused(OPERATOR, rollout(DIGITS, micro))).has(RolloutRefusal.NEEDS_BASE, "v2");
+        assertCause(town.refused(OPERATOR, version(DIGITS, "v2.2", List.of(), List.of(), Optional.of(micro))))
+                .has(RolloutRefusal.BASE_IS_MICRO, "v2");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -7,6 +8,7 @@ import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.FreezeId;
@@ -28,7 +30,7 @@ class ManyRequestsTest {
         List<RolloutId> waiting = IntStream.range(0, 1000).mapToObj(this::request).toList();
         town.rollout(Town.V2);
 
-        assertThat(Town.told(approve(waiting.getFirst()))).contains("too-many-rollouts");
+        assertCause(approve(waiting.getFirst())).hasRule("too-many-rollouts");
     }
 
     @Test
@@ -55,7 +57,7 @@ class ManyRequestsTest {
         approve(queued);
         town.advance(town.rollout(Town.V2), Town.AP);
 
-        assertThat(Town.told(approve(refused))).contains("so 2 must end first; those of a1 have not begun");
+        assertCause(approve(refused)).has(RolloutRefusal.QUEUED_ONES, 2, "a1");
     }
 
     @Test
@@ -63,7 +65,7 @@ class ManyRequestsTest {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         town.advance(town.rollout(Town.V2), Town.AP);
         freeze("a*", Town.EU);
-        assertThat(Town.told(approve(requests.getFirst()))).contains("too-many-rollouts");
+        assertCause(approve(requests.getFirst())).hasRule("too-many-rollouts");
 
         FreezeId freeze = freeze("a*");
         assertThat(requests.stream().map(this::approve).filter(Outcome.Accepted.class::isInstance)).hasSize(20);
@@ -95,7 +97,7 @@ class ManyRequestsTest {
         RolloutId begun = town.rollout(Town.V2);
         town.advance(begun, Town.AP);
         town.does(Town.OPERATOR, new Command.PauseRollout(begun, "a look"));
-        assertThat(Town.told(approve(fix))).contains("too-many-rollouts", "wait for a person: digits");
+        assertCause(approve(fix)).hasRule("too-many-rollouts").has(RolloutRefusal.PAUSED_ONES, "digits");
         freeze("a1");
         approve(fix);
 
@@ -112,7 +114,7 @@ class ManyRequestsTest {
         approve(frozen);
         town.does(Town.OPERATOR, new Command.PauseRollout(frozen, "a look"));
 
-        assertThat(Town.told(approve(refused))).contains("too-many-rollouts").doesNotContain("Paused");
+        assertCause(approve(refused)).hasRule("too-many-rollouts").lacks(RolloutRefusal.PAUSED_ONES);
     }
 
     @Test
@@ -141,7 +143,7 @@ class ManyRequestsTest {
         RolloutId other = request(1);
         town.rollout(Town.V2);
         freeze("a*", Town.EU);
-        assertThat(Town.told(approve(other))).contains("too-many-rollouts").doesNotContain("Frozen ones");
+        assertCause(approve(other)).hasRule("too-many-rollouts").lacks(RolloutRefusal.FROZEN_ONES_COUNT);
     }
 
     @Test
@@ -149,7 +151,7 @@ class ManyRequestsTest {
         RolloutId other = request(1);
         town.advance(town.rollout(Town.V2), Town.AP);
         freeze("digits");
-        assertThat(Town.told(approve(other))).contains("too-many-rollouts");
+        assertCause(approve(other)).hasRule("too-many-rollouts");
     }
 
     @Test

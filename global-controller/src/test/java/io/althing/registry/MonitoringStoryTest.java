@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
@@ -7,6 +8,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -89,7 +91,7 @@ class MonitoringStoryTest {
         town.confirm(Town.EU);
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         assertThat(state(id)).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.part(id, Town.US).why()).contains("not confirmed in time");
+        assertCause(town.part(id, Town.US).cause()).has(Cause.NotConfirmedInTime.class);
     }
 
     @Test
@@ -108,9 +110,9 @@ class MonitoringStoryTest {
         var vote = new RollbackVoteId(town.ulid());
         failsIn(Town.AP, id, vote);
         var next = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
-        assertThat(town.refused(Town.OPERATOR, next).detail()).contains("the regions vote on a rollback of v2");
+        assertCause(town.refused(Town.OPERATOR, next)).has(RolloutRefusal.FORMER_IN_VOTE, "v2");
         var over = new Command.ReportStepPassed(id, Town.US, 5, Papers.evidence(9, 0), true, Town.signed(Town.US));
-        assertThat(town.refused(Town.agent(Town.US), over).detail()).contains("is open");
+        assertCause(town.refused(Town.agent(Town.US), over)).has(Wait.OpenVote.class);
         votes(vote, Vote.Choice.KEEP, Town.EU, Town.US);
         town.does(Town.agent(Town.US), over);
         assertThat(town.part(id, Town.US).phase()).isEqualTo(Phase.PROMOTED);
@@ -195,7 +197,7 @@ class MonitoringStoryTest {
         watched.does(Town.agent(Town.AP), new Command.ReportFinding(id, Town.AP, Finding.DRIFT,
                 "inputs differ from training", Town.signed(Town.AP)));
         assertThat(watched.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
-        assertThat(watched.rollout(id).why()).contains("althing rollout resume " + id);
+        assertCause(watched.rollout(id).cause()).has(Cause.ResumeOrAbort.class, id);
         var over = new Command.ReportStepPassed(id, Town.AP, 5, Papers.evidence(9, 0), true, Town.signed(Town.AP));
         watched.refused(Town.agent(Town.AP), over);
 
@@ -259,12 +261,12 @@ class MonitoringStoryTest {
         var vote = new RollbackVoteId(town.ulid());
         failsIn(Town.AP, id, vote);
         var yes = new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, "");
-        assertThat(Town.told(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes)))
-                .contains("the regions vote on a rollback of v2");
+        assertCause(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes))
+                .has(RolloutRefusal.FORMER_IN_VOTE, "v2");
         town.passes(30_000);
         assertThat(state(id)).isEqualTo(Rollout.State.PAUSED);
-        assertThat(Town.told(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes)))
-                .contains("has not ended");
+        assertCause(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes))
+                .has(RolloutRefusal.IN_FLIGHT);
         town.does(Town.OPERATOR, new Command.AbortRollout(id, ""));
         town.confirmAll();
         answers(next, Command.ApprovalMeaning.APPROVE);
@@ -299,6 +301,7 @@ class MonitoringStoryTest {
         monitoring.does(Town.agent(Town.AP),
                 new Command.ReportActual(Town.DIGITS, Town.AP, without, "labels are uneven", Town.signed(Town.AP)));
         assertThat(monitoring.rollout(v2).state()).isEqualTo(Rollout.State.PAUSED);
-        assertThat(monitoring.rollout(v2).why()).contains("labels are uneven", "a person");
+        assertCause(monitoring.rollout(v2).cause()).has(Cause.WentBackAlone.class, "labels are uneven")
+                .has(Cause.LookIntoIt.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -72,8 +73,8 @@ class OtherRegionsStoryTest {
         waves.advance(id, Town.US);
         waves.confirmAll();
         failsIn(waves, id, Town.AP, Town.US);
-        assertThat(waves.part(id, Town.EU).why()).contains("ap-south, us-east rolled it back",
-                "althing rollout start digits v2 --regions eu-west");
+        assertCause(waves.part(id, Town.EU).cause()).has(Cause.WaveRolledBack.class, "ap-south", "us-east")
+                .has(Cause.WaveRolledBack.class, "eu-west", "digits", "v2");
         assertThat(waves.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
     }
 
@@ -157,7 +158,7 @@ class OtherRegionsStoryTest {
         RolloutId rest = votedDownWhileApSouthIsSilent(town);
         town.passes(301_000);
         assertThat(town.rollout(rest).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(rest).why()).contains("ap-south, which may still serve v2");
+        assertCause(town.rollout(rest).cause()).has(Cause.RollbackUnconfirmed.class, "ap-south", "v2");
     }
 
     @Test
@@ -166,10 +167,9 @@ class OtherRegionsStoryTest {
         first.promote(first.rollout(Town.V1, Town.US), Town.US);
         RolloutId id = first.rollout(Town.V1, Town.AP);
         first.does(Town.OPERATOR, new Command.AbortRollout(id, "wait"));
-        assertThat(first.rollout(id).why())
-                .startsWith("aborted by olga: wait; an earlier rollout brought v1 to us-east")
-                .contains("Only if it does harm there")
-                .endsWith("althing model stop digits --regions us-east --reason TEXT");
+        assertCause(first.rollout(id).cause()).is(Cause.Aborted.class, "olga", "wait")
+                .has(Cause.StillServed.class, "v1", "us-east", "STOP_IF_HARMFUL")
+                .endsWith(Cause.StillServed.class, "digits", "us-east", "STOP_IF_HARMFUL");
     }
 
     @Test
@@ -179,6 +179,6 @@ class OtherRegionsStoryTest {
         town.advance(id, Town.AP);
         town.promote(id, Town.US);
         town.passes(301_000);
-        assertThat(town.rollout(id).why()).isEqualTo("not confirmed in time by ap-south");
+        assertCause(town.rollout(id).cause()).is(Cause.NotConfirmedInTime.class, "ap-south");
     }
 }

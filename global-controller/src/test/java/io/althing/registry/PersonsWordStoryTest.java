@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.EU;
@@ -83,7 +84,7 @@ class PersonsWordStoryTest {
         town.cannotServe(AP, V2, "out of memory");
         assertThat(town.asks(OPERATOR, Optional.of(seen), new Command.ResumeRollout(id, "")))
                 .isInstanceOf(Outcome.Rejected.class);
-        assertThat(town.rollout(id).why()).startsWith("lunch");
+        assertCause(town.rollout(id).cause()).is(Cause.ByPerson.class, "lunch");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.OPERATOR;
 import static io.althing.registry.Town.V1;
@@ -12,6 +13,7 @@ import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.catalog.Pointers;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.VersionId;
@@ -114,10 +116,11 @@ class PointersTest {
         town.live(V2);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
 
-        assertThat(town.refused(OPERATOR, new Command.MoveAlias(DIGITS, CHAMPION, V2)).detail())
-                .contains("is quarantined", "lift-quarantine");
-        assertThat(town.refused(OPERATOR, new CatalogCommand.DeclareStage(DIGITS, V2, DeclaredStage.PRODUCTION, false))
-                .detail()).contains("is quarantined");
+        assertCause(town.refused(OPERATOR, new Command.MoveAlias(DIGITS, CHAMPION, V2)))
+                .has(RollbackRefusal.POINTER_TO_QUARANTINED);
+        assertCause(
+                town.refused(OPERATOR, new CatalogCommand.DeclareStage(DIGITS, V2, DeclaredStage.PRODUCTION, false)))
+                .has(RollbackRefusal.POINTER_TO_QUARANTINED);
 
         town.does(Town.ADMIN, new Command.LiftQuarantine(DIGITS, V2, "the labels were wrong"));
         alias(CHAMPION, V2);

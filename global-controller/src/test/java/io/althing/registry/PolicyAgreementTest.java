@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -10,6 +11,7 @@ import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.GitCommit;
@@ -46,12 +48,14 @@ class PolicyAgreementTest {
         town.does(Town.agent(Town.EU),
                 new Command.VoteOnCandidate(1, 1, Town.EU, false, objections, Town.signed(Town.EU)));
         assertThat(town.last()).anySatisfy(e -> assertThat(e).isInstanceOfSatisfying(Event.CandidateRejected.class,
-                r -> assertThat(r.why()).contains("eu-west rejects ap-south's spec.strategy allAtOnce")));
+                r -> assertCause(r.cause()).has(Cause.Objected.class, "eu-west", "ap-south", "spec.strategy",
+                        "allAtOnce")));
         assertThat(active()).isZero();
         assertThat(town.refused(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000)))
                 .isInstanceOfSatisfying(Rejection.NotNow.class, r -> {
                     assertThat(r.rule()).isEqualTo("files-missing");
-                    assertThat(r.detail()).contains("ap-south's policy is left out: eu-west rejects ap-south's");
+                    assertCause(r).has(PolicyRefusal.POLICY_LEFT_OUT, "ap-south").has(Cause.Objected.class, "eu-west",
+                            "ap-south");
                 });
 
         town.proposes(Papers.regionPolicy(Town.AP));
@@ -131,7 +135,7 @@ class PolicyAgreementTest {
         assertThat(why).isInstanceOfSatisfying(Rejection.InvalidField.class, r -> {
             assertThat(r.field()).isEqualTo("spec.waves");
             assertThat(r.value()).isEqualTo("mars");
-            assertThat(r.detail()).contains("2 more faults");
+            assertCause(r).has(PolicyRefusal.MORE_FAULTS, 2);
         });
     }
 
@@ -255,7 +259,7 @@ class PolicyAgreementTest {
         assertThat(town.refused(Town.agent(Town.AP), Papers.policy(timeTraveller)))
                 .isInstanceOfSatisfying(Rejection.InvalidField.class, r -> {
                     assertThat(r.field()).isEqualTo("spec.strategy.steps[2].pause.duration");
-                    assertThat(r.detail()).isEqualTo("must be from 0ms to 720h");
+                    assertCause(r).is(PolicyRefusal.OUT_OF_RANGE, "0ms", "720h");
                 });
     }
 

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -8,6 +9,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
@@ -173,8 +175,9 @@ class PolicyLimitsTest {
         assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.OPEN);
         town.passes(1);
         assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.UNDECIDED);
-        assertThat(town.refused(Town.agent(Town.EU),
-                Papers.vote(vote, Town.EU, Vote.Choice.ROLLBACK, RegionEvidence.none())).detail()).contains("settled");
+        assertCause(town.refused(Town.agent(Town.EU),
+                Papers.vote(vote, Town.EU, Vote.Choice.ROLLBACK, RegionEvidence.none())))
+                .has(RollbackRefusal.VOTE_IS_SETTLED);
     }
 
     @Test

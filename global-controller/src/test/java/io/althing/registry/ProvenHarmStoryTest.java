@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
@@ -16,6 +17,7 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.GlobalPolicy.AbortScope;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -95,7 +97,7 @@ class ProvenHarmStoryTest {
         assertThat(town.rollout(retry).state()).isEqualTo(Rollout.State.PAUSED);
         rollBack(V3);
         assertThat(town.target(EU).words()).isEqualTo("v1");
-        assertThat(town.stored(V2).quarantine().orElseThrow()).contains("analysis failed in ap-south");
+        assertCause(town.stored(V2).quarantineCause().orElseThrow()).has(Cause.UndecidedHarm.class, "ap-south");
     }
 
     @Test
@@ -134,7 +136,8 @@ class ProvenHarmStoryTest {
         long seen = town.rollout(retry).revision();
         town.does(agent(AP), Papers.alone(AP, first, 1, true));
 
-        assertThat(town.rollout(retry).why()).contains("analysis failed in ap-south", "lunch");
+        assertCause(town.rollout(retry).cause()).has(Cause.LateHarm.class, "ap-south", "ONLY_IN_JOURNAL")
+                .has(Cause.ByPerson.class, "lunch");
         assertThat(town.asks(OPERATOR, Optional.of(seen), new Command.ResumeRollout(retry, "lunch is over")))
                 .isInstanceOf(Outcome.Rejected.class);
     }
@@ -179,7 +182,8 @@ class ProvenHarmStoryTest {
         RollbackVoteId vote = called(rollout);
         Town.REGIONS.forEach(r -> votes(vote, r, Vote.Choice.ABSTAIN, 3.5));
         assertThat(town.rollbackVote(vote).result()).isEqualTo(RollbackVote.Result.ROLLBACK);
-        assertThat(town.rollout(rollout).why()).contains("no region voted for the rollback", "althing rollout abort");
+        assertCause(town.rollout(rollout).cause()).has(Cause.VotedWithoutEffect.class, "not absent")
+                .has(Cause.ResumeOrAbort.class);
         assertThat(town.rollout(rollout).state()).isEqualTo(Rollout.State.PAUSED);
     }
 
@@ -189,8 +193,8 @@ class ProvenHarmStoryTest {
         rollBack(V3, AP);
         rollBack(V3, US);
         for (Region region : List.of(AP, US)) {
-            assertThat(town.refused(OPERATOR, town.rollback(Optional.empty(), region)).detail())
-                    .contains("v3 is already rolled back");
+            assertCause(town.refused(OPERATOR, town.rollback(Optional.empty(), region))).has(RollbackRefusal.GONE_IN,
+                    "v3");
         }
         rollBack(V2, AP);
         assertThat(town.target(AP).words()).isEqualTo("v1");
@@ -238,7 +242,7 @@ class ProvenHarmStoryTest {
         town.passes(31_000);
         called(rollout);
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(), "all is wrong"));
-        assertThat(town.stored(V2).quarantine().orElseThrow()).contains("analysis failed in ap-south");
+        assertCause(town.stored(V2).quarantineCause().orElseThrow()).has(Cause.UndecidedHarm.class, "ap-south");
     }
 
     @Test
@@ -284,7 +288,7 @@ class ProvenHarmStoryTest {
         RolloutId rollout = town.rollout(V2, AP);
         town.advance(rollout, AP);
         town.does(agent(AP), verdict(rollout, AP));
-        assertThat(town.rollout(rollout).why()).contains("althing model stop digits --regions us-east");
+        assertCause(town.rollout(rollout).cause()).has(Cause.Kept.class, "digits", "us-east");
     }
 
     @Test
@@ -292,8 +296,7 @@ class ProvenHarmStoryTest {
         triedAgain(AP);
         rollBack(V3);
         town.does(Town.node(US), new Command.ConfirmArtifacts(DIGITS, V3, US));
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
-                .contains("v3 is already rolled back");
+        assertCause(town.refused(OPERATOR, town.rollback(Optional.empty()))).has(RollbackRefusal.GONE_EVERYWHERE, "v3");
     }
 
     private static Town under(int untrusted, AbortScope scope) {
@@ -371,8 +374,8 @@ class ProvenHarmStoryTest {
         town.live(V2);
         town.rollout(V3);
         rollBack(V3);
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
-                .contains("v3 is already rolled back", "name it");
+        assertCause(town.refused(OPERATOR, town.rollback(Optional.empty()))).has(RollbackRefusal.GONE_EVERYWHERE, "v3")
+                .has(RollbackRefusal.NAME_ANOTHER);
     }
 
     @Test
@@ -380,8 +383,8 @@ class ProvenHarmStoryTest {
         town.advance(town.rollout(V2, AP), AP);
         town.absent(AP);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2))).detail())
-                .contains("Not confirmed yet by ap-south");
+        assertCause(town.refused(OPERATOR, town.rollback(Optional.of(V2)))).has(RollbackRefusal.NOT_CONFIRMED,
+                "ap-south");
     }
 
     @Test
@@ -392,7 +395,7 @@ class ProvenHarmStoryTest {
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "harm"));
         town.rollout(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))).detail())
-                .endsWith("Not confirmed yet by ap-south");
+        assertCause(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))))
+                .endsWith(RollbackRefusal.NOT_CONFIRMED, "ap-south");
     }
 }

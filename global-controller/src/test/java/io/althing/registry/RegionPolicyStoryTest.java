@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
@@ -10,6 +11,8 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
@@ -97,7 +100,7 @@ class RegionPolicyStoryTest {
         RolloutId bad = town.rollout(Town.V3);
         town.does(Town.agent(Town.AP), finding(bad, Town.AP, Finding.INVALID));
         assertThat(town.part(bad, Town.AP).phase()).isEqualTo(Phase.ROLLED_BACK);
-        assertThat(town.part(bad, Town.AP).why()).contains("12 of 100");
+        assertCause(town.part(bad, Town.AP).cause()).has(Cause.Invalid.class, "12 of 100");
         assertThat(town.target(Town.AP).names(Town.V3)).isFalse();
     }
 
@@ -110,8 +113,8 @@ class RegionPolicyStoryTest {
         assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed()))
                 .as("the registry's clock stands at midnight").isEmpty();
         town.at(Town.NOON);
-        assertThat(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.AP, 0)).detail())
-                .contains("until 2026-01-01T13:00:00Z (lunch)");
+        assertCause(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.AP, 0)))
+                .has(Wait.ClosedWindow.class, "2026-01-01T13:00:00Z", "not atLeast", "lunch");
         assertThat(town.asks(Town.OPERATOR, Optional.of(town.rollout(id).revision()),
                 new Command.PromoteRollout(id, " "))).isInstanceOf(Outcome.Rejected.class);
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, "users wait for it"));
@@ -177,8 +180,8 @@ class RegionPolicyStoryTest {
         Town town = under(p -> p.with(gates(p.gates(), Optional.of(1), List.of())));
         RolloutId ap = town.rollout(V2, Town.AP);
         town.promote(ap, Town.AP);
-        assertThat(town.refused(Town.OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS,
-                Town.V3, List.of(Town.EU), "")).detail()).contains("serve v1, v2");
+        assertCause(town.refused(Town.OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS,
+                Town.V3, List.of(Town.EU), ""))).has(RolloutRefusal.TOO_MANY_VERSIONS_APART, "v1, v2");
         town.rollout(V2, Town.EU);
     }
 
@@ -187,8 +190,8 @@ class RegionPolicyStoryTest {
         Town town = under(p -> p.region().equals(Town.EU)
                 ? p.with(new RegionPolicy.Gates(1, 60_000, List.of(Town.AP)))
                 : p);
-        assertThat(town.refused(Town.OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V2,
-                List.of(Town.EU), "")).detail()).contains("requires that ap-south serves v2 first");
+        assertCause(town.refused(Town.OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V2,
+                List.of(Town.EU), ""))).has(RolloutRefusal.REQUIRES_SERVED, "ap-south", "v2");
         town.promote(town.rollout(V2, Town.AP), Town.AP);
         assertThat(waits(town, town.rollout(V2, Town.EU), Town.EU)).isEqualTo("nothing");
     }
@@ -206,7 +209,7 @@ class RegionPolicyStoryTest {
             town.promote(ap, Town.AP);
             var next = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V2, List.of(Town.EU), "");
             if (monitored) {
-                assertThat(town.refused(Town.OPERATOR, next).detail()).contains("ap-south has monitored v2 first");
+                assertCause(town.refused(Town.OPERATOR, next)).has(RolloutRefusal.STILL_MONITORED, "ap-south", "v2");
                 town.monitored(ap, Town.AP);
                 town.confirmAll();
             }
@@ -369,8 +372,8 @@ class RegionPolicyStoryTest {
         town.live(V2);
         town.does(Town.OPERATOR, town.rollback(Optional.empty()));
         assertThat(town.stored(V2).quarantine()).isPresent();
-        assertThat(town.refused(Town.OPERATOR, new Command.LiftQuarantine(Town.DIGITS, V2, "")).detail())
-                .contains("say why");
+        assertCause(town.refused(Town.OPERATOR, new Command.LiftQuarantine(Town.DIGITS, V2, "")))
+                .has(CatalogRefusal.NO_REASON_TO_LIFT);
         town.does(Town.OPERATOR, new Command.LiftQuarantine(Town.DIGITS, V2, "the labels were wrong"));
         assertThat(town.stored(V2).quarantine()).isEmpty();
     }

@@ -1,11 +1,13 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RegionRefusal;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.rules.gate.Silence;
 import io.althing.registry.rules.region.Regions;
@@ -51,7 +53,7 @@ class RegionStoryTest {
     void later_waves_and_regions_that_require_a_silent_one_finish_without_it() {
         RolloutId id = finishedWithoutSilentRegion();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("ap-south was silent for 20s");
+        assertCause(town.rollout(id).cause()).has(Cause.Partly.class);
         assertThat(Regions.advice(town.state(), region(Town.AP)).orElseThrow()).contains("may still serve digits v2");
         assertThat(town.rollout(town.rollout(Town.V3)).scope()).containsExactly(Town.EU, Town.US);
     }
@@ -77,7 +79,7 @@ class RegionStoryTest {
                 .containsExactly(new Conflict(Town.DIGITS, Optional.of(Town.V1), Town.V2, List.of(Town.EU, Town.US)));
         assertThat(town.target(Town.AP).words()).isEqualTo("v1");
         var follow = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V2, List.of(Town.AP), "");
-        assertThat(town.refused(Town.OPERATOR, follow).detail()).contains("althing region release ap-south");
+        assertCause(town.refused(Town.OPERATOR, follow)).has(RegionRefusal.IS_ON_HOLD, "ap-south");
         town.does(Town.OPERATOR, new Command.ReleaseRegion(Town.AP, ""));
         town.does(Town.OPERATOR, follow);
     }
@@ -86,7 +88,7 @@ class RegionStoryTest {
     void absence_takes_a_second_person_within_an_hour_and_only_a_person_ends_it() {
         var absent = new Command.DeclareRegionAbsent(Town.AP, "fire");
         town.does(Town.OPERATOR, absent);
-        assertThat(town.refused(Town.OPERATOR, absent).detail()).contains("another operator");
+        assertCause(town.refused(Town.OPERATOR, absent)).has(RegionRefusal.SECOND_PERSON);
         town.at(Town.NOON);
         town.does(Town.ADMIN, absent);
         assertThat(region(Town.AP).absent()).isFalse();
@@ -127,8 +129,8 @@ class RegionStoryTest {
     void a_new_region_gets_no_version_before_its_policy_is_agreed_on() {
         town.does(Town.ADMIN, new Command.AddRegion(SA, "key of sa-east", ""));
         town.does(Town.agent(SA), new Command.SendHeartbeat(SA));
-        assertThat(town.refused(Town.OPERATOR, new Command.ReleaseRegion(SA, "")).detail())
-                .contains("not agreed on a policy");
+        assertCause(town.refused(Town.OPERATOR, new Command.ReleaseRegion(SA, "")))
+                .has(RegionRefusal.NO_POLICY_FOR_REGION);
         town.agrees(Papers.regionPolicy(SA));
         List.of(Town.US, SA).forEach(r -> town.does(Town.agent(r), Papers.accept(r, 2, 2)));
         town.does(Town.OPERATOR, new Command.ReleaseRegion(SA, ""));
@@ -140,9 +142,9 @@ class RegionStoryTest {
     void a_region_is_removed_only_when_it_is_drained_and_has_no_node() {
         var remove = new Command.RemoveRegion(Town.AP, "");
         town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "retiring"));
-        assertThat(town.refused(Town.ADMIN, remove).detail()).contains("althing region drain");
+        assertCause(town.refused(Town.ADMIN, remove)).has(RegionRefusal.IN_SERVICE);
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "retiring"));
-        assertThat(town.refused(Town.ADMIN, remove).detail()).contains("althing cluster remove node-ap-south");
+        assertCause(town.refused(Town.ADMIN, remove)).has(RegionRefusal.HAS_NODES, "ap-south", "node-ap-south");
         town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("node-ap-south"), Town.AP, "127.0.0.1:10",
                 Command.MembershipChange.REMOVED, ""));
         town.does(Town.ADMIN, remove);
@@ -178,7 +180,7 @@ class RegionStoryTest {
         town.does(Town.ADMIN, new Command.CallRollbackVote(id, "complaints"));
         assertThat(town.rollbackVote(town.rollout(id).rollbackVote().orElseThrow()).openedBy()).isEqualTo("adam");
         town.passes(30_000);
-        assertThat(town.rollout(id).why()).contains("adam or another operator decides");
+        assertCause(town.rollout(id).cause()).has(Cause.ResumeOrAbort.class, "adam");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -7,6 +8,8 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RegionRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.NodeId;
 import io.althing.registry.values.Region;
@@ -49,7 +52,7 @@ class RemovedRegionStoryTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         remove(Town.AP);
         town.passes(2 * GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(id).why()).startsWith("ap-south did not say in time");
+        assertCause(town.rollout(id).cause()).is(Cause.RecoveryUnreported.class, "ap-south");
     }
 
     @Test
@@ -59,8 +62,8 @@ class RemovedRegionStoryTest {
         town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
         town.does(Town.ADMIN, new Command.AddRegion(Town.AP, "key of ap-south", ""));
         town.does(Town.agent(Town.AP), new Command.SendHeartbeat(Town.AP));
-        assertThat(town.refused(Town.OPERATOR, new Command.ReleaseRegion(Town.AP, "")).detail())
-                .contains("not agreed on a policy");
+        assertCause(town.refused(Town.OPERATOR, new Command.ReleaseRegion(Town.AP, "")))
+                .has(RegionRefusal.NO_POLICY_FOR_REGION);
     }
 
     private static GlobalPolicy with(GlobalPolicy.Barrier barrier, List<List<Region>> waves, GlobalPolicy g) {
@@ -102,9 +105,8 @@ class RemovedRegionStoryTest {
     @EnumSource(names = {"WAVES", "LOCKSTEP"})
     void no_rollout_starts_in_which_it_would_wait_for_a_region_that_still_requires_it(GlobalPolicy.Barrier barrier) {
         addedAgain(barrier, Papers.regionPolicy(Town.EU));
-        assertThat(town.refused(Town.OPERATOR, everywhere(Town.V2)).detail()).contains(
-                "ap-south's policy requires eu-west",
-                "--regions eu-west");
+        assertCause(town.refused(Town.OPERATOR, everywhere(Town.V2))).has(RolloutRefusal.WAIT_FOR_EACH_OTHER,
+                "ap-south", "eu-west");
         town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
         town.confirmAll();
         RolloutId rest = town.rollout(Town.V2);
@@ -140,8 +142,8 @@ class RemovedRegionStoryTest {
     void the_version_of_its_holdback_does_not_count_as_served_there() {
         addedAgainAndMonitorsV2();
         town.promote(town.rollout(Town.V3, Town.EU), Town.EU);
-        assertThat(town.refused(Town.OPERATOR, everywhere(Town.V2)).detail())
-                .contains("ap-south's policy requires eu-west");
+        assertCause(town.refused(Town.OPERATOR, everywhere(Town.V2))).has(RolloutRefusal.WAIT_FOR_EACH_OTHER,
+                "ap-south", "eu-west");
     }
 
     @Test
@@ -153,8 +155,10 @@ class RemovedRegionStoryTest {
 
         assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(rest.rollout()).revision()),
                 new Command.ApproveRollout(rest.rollout(), Command.ApprovalMeaning.APPROVE, "")))
-                .isInstanceOfSatisfying(Outcome.Rejected.class, refused -> assertThat(refused.rejection().detail())
-                        .contains("ap-south's policy requires eu-west", "althing rollout abort " + rest.rollout()));
+                .isInstanceOfSatisfying(Outcome.Rejected.class,
+                        refused -> assertCause(refused.rejection())
+                                .has(RolloutRefusal.WAIT_FOR_EACH_OTHER, "ap-south", "eu-west")
+                                .has(RolloutRefusal.END_IT_FIRST, rest.rollout()));
     }
 
     @Test

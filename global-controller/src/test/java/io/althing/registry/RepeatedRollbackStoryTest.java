@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class RepeatedRollbackStoryTest {
     private final Town town = Town.serving();
 
-    private String again() {
-        return town.refused(OPERATOR, town.rollback(Optional.of(V2))).detail();
+    private Rejection again() {
+        return town.refused(OPERATOR, town.rollback(Optional.of(V2)));
     }
 
     private void rolledBackButInEu() {
@@ -34,16 +36,18 @@ class RepeatedRollbackStoryTest {
     void only_the_region_without_a_way_back_is_advised_to_serve_nothing() {
         rolledBackButInEu();
         town.confirmAll();
-        assertThat(again()).isEqualTo("eu-west served no other version of digits that never failed. "
-                + "To serve nothing: althing model stop digits --regions eu-west --reason TEXT. v1 has served well in "
-                + "ap-south, eu-west, us-east; to serve it: althing rollback digits v2 --regions eu-west --to v1 --reason TEXT");
+        assertCause(again()).is(RollbackRefusal.NO_OTHER_VERSION_IN, "digits", "eu-west")
+                .has(RollbackRefusal.SERVE_NOTHING).has(RollbackRefusal.STOP_COMMAND, "digits")
+                .has(RollbackRefusal.REGIONS_OPTION, "eu-west")
+                .has(RollbackRefusal.SERVED_WELL, "v1", "ap-south, eu-west, us-east")
+                .has(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2").endsWith(RollbackRefusal.TO_OPTION, "v1");
     }
 
     @Test
     void a_region_without_a_way_back_hides_none_that_has_not_confirmed() {
         rolledBackButInEu();
         town.confirm(US);
-        assertThat(again()).contains("Not confirmed yet by ap-south. ");
+        assertCause(again()).has(RollbackRefusal.NOT_CONFIRMED, "ap-south");
     }
 
     @Test
@@ -53,9 +57,9 @@ class RepeatedRollbackStoryTest {
         town.confirm(EU);
         town.confirm(US);
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "harm"));
-        assertThat(again()).endsWith("Not confirmed yet by ap-south");
+        assertCause(again()).endsWith(RollbackRefusal.NOT_CONFIRMED, "ap-south");
         town.confirm(AP);
-        assertThat(again()).endsWith("or was never served there");
+        assertCause(again()).endsWith(RollbackRefusal.GONE_EVERYWHERE);
     }
 
     @Test
@@ -65,7 +69,7 @@ class RepeatedRollbackStoryTest {
         town.confirm(AP);
         var abort = new Command.AbortRollout(id, "harm");
         town.does(OPERATOR, abort);
-        assertThat(town.refused(OPERATOR, abort).detail()).endsWith("Not confirmed yet by ap-south");
+        assertCause(town.refused(OPERATOR, abort)).endsWith(RollbackRefusal.NOT_CONFIRMED, "ap-south");
     }
 
     @Test
@@ -77,10 +81,10 @@ class RepeatedRollbackStoryTest {
         town.confirm(AP);
         var abort = new Command.AbortRollout(id, "harm");
         town.does(OPERATOR, abort);
-        assertThat(town.refused(OPERATOR, abort).detail()).doesNotContain("To take its version back")
-                .contains(
-                        "unless it does harm there. To roll it back there: althing rollback digits v2 --regions us-east")
-                .endsWith("Not confirmed yet by ap-south");
+        assertCause(town.refused(OPERATOR, abort)).lacks(RollbackRefusal.TAKE_IT_BACK)
+                .has(RollbackRefusal.STILL_SERVED, "v2", "us-east").has(RollbackRefusal.ROLL_BACK_THERE)
+                .has(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2").has(RollbackRefusal.REGIONS_OPTION, "us-east")
+                .endsWith(RollbackRefusal.NOT_CONFIRMED, "ap-south");
     }
 
     @Test
@@ -89,15 +93,15 @@ class RepeatedRollbackStoryTest {
         RolloutId id = town.rollout(V2, AP);
         town.promote(id, AP);
 
-        assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
-                .contains("version back: althing rollback digits v2 --regions ap-south --reason TEXT",
-                        "also served in us-east");
+        assertCause(town.refused(OPERATOR, new Command.AbortRollout(id, "harm"))).has(RollbackRefusal.TAKE_IT_BACK)
+                .has(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2").has(RollbackRefusal.REGIONS_OPTION, "ap-south")
+                .has(RollbackRefusal.ALSO_SERVED, "us-east");
     }
 
     @Test
     void a_late_abort_of_a_rollout_in_all_regions_names_the_rollback_that_quarantines() {
-        assertThat(town.refused(OPERATOR, new Command.AbortRollout(town.live(V2), "harm")).detail())
-                .endsWith("version back: althing rollback digits v2 --reason TEXT");
+        assertCause(town.refused(OPERATOR, new Command.AbortRollout(town.live(V2), "harm")))
+                .has(RollbackRefusal.TAKE_IT_BACK).endsWith(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2");
     }
 
     @Test
@@ -107,8 +111,8 @@ class RepeatedRollbackStoryTest {
         RolloutId id = town.rollout(V2, AP);
         town.promote(id, AP);
 
-        assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
-                .endsWith("version back: althing rollback digits v2 --reason TEXT");
+        assertCause(town.refused(OPERATOR, new Command.AbortRollout(id, "harm"))).has(RollbackRefusal.TAKE_IT_BACK)
+                .endsWith(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v2");
     }
 
     @Test
@@ -118,8 +122,8 @@ class RepeatedRollbackStoryTest {
         RolloutId first = Rollout.current(monitored.state()).findFirst().orElseThrow().id();
         monitored.live(V2);
 
-        assertThat(monitored.refused(OPERATOR, new Command.AbortRollout(first, "harm")).detail())
-                .endsWith("althing rollback digits v1 --reason TEXT");
+        assertCause(monitored.refused(OPERATOR, new Command.AbortRollout(first, "harm")))
+                .endsWith(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v1");
     }
 
     @Test
@@ -137,7 +141,8 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         town.confirmAll();
         town.cannotServe(EU, V1, "no file");
-        assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
+        assertCause(again()).has(RollbackRefusal.AGENT_MAY_SERVE, "v2").endsWith(RollbackRefusal.UNABLE_REGION,
+                "eu-west", "v1", "no file");
     }
 
     @Test
@@ -147,7 +152,8 @@ class RepeatedRollbackStoryTest {
         town.confirmAll();
         town.advance(town.rollout(Town.V3, EU), EU);
         town.cannotServe(EU, V1, "no file");
-        assertThat(again()).endsWith("An agent may still serve v2 in eu-west (cannot serve v1: no file)");
+        assertCause(again()).has(RollbackRefusal.AGENT_MAY_SERVE, "v2").endsWith(RollbackRefusal.UNABLE_REGION,
+                "eu-west", "v1", "no file");
     }
 
     @Test
@@ -161,7 +167,8 @@ class RepeatedRollbackStoryTest {
         town.does(Town.agent(EU), Papers.rollCall(EU, "eu-2", 15));
         town.live(V2);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
-        assertThat(again()).contains("Agent old-15 of eu-west is silent").doesNotContain("Agent old-1 of");
+        assertCause(again()).has(RollbackRefusal.AGENT_IS_SILENT, "old-15", EU).lacks(RollbackRefusal.AGENT_IS_SILENT,
+                "old-1");
     }
 
     private void anAgentOfEuFallsSilent() {
@@ -177,7 +184,7 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         anAgentOfEuFallsSilent();
         town.confirmAll();
-        assertThat(again()).endsWith("Agent eu-2 of eu-west is silent and may still serve v2");
+        assertCause(again()).endsWith(RollbackRefusal.AGENT_IS_SILENT, "eu-2", "eu-west", "v2");
     }
 
     @Test
@@ -188,8 +195,7 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, abort);
         anAgentOfEuFallsSilent();
         town.confirmAll();
-        assertThat(town.refused(OPERATOR, abort).detail())
-                .endsWith("Agent eu-2 of eu-west is silent and may still serve v2");
+        assertCause(town.refused(OPERATOR, abort)).endsWith(RollbackRefusal.AGENT_IS_SILENT, "eu-2", "eu-west", "v2");
     }
 
     @Test
@@ -198,7 +204,7 @@ class RepeatedRollbackStoryTest {
         town.does(OPERATOR, stop);
         anAgentOfEuFallsSilent();
         town.confirmAll();
-        assertThat(town.refused(OPERATOR, stop).detail())
-                .endsWith("Agent eu-2 of eu-west is silent and may still serve digits");
+        assertCause(town.refused(OPERATOR, stop)).endsWith(RollbackRefusal.AGENT_IS_SILENT, "eu-2", "eu-west",
+                "digits");
     }
 }

@@ -1,10 +1,12 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RegionRefusal;
 import io.althing.registry.region.AgentReport;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.values.Region;
@@ -23,7 +25,7 @@ class RollCallRollbackTest {
         RolloutId id = rolledBack(town);
         var passed = new Command.ReportStepPassed(id, AP, Papers.regionPolicy(AP).steps().size(),
                 Papers.evidence(town.part(id, AP).lastCheck() + 1, 0), true, Town.signed(AP));
-        assertThat(town.refused(Town.agent(AP), passed).detail()).contains("agent b of ap-south has rolled");
+        assertCause(town.refused(Town.agent(AP), passed)).has(Wait.AgentRolledBack.class, "ap-south", "b", "ap-south");
         assertThat(town.waits(id, AP)).contains("rolled");
     }
 
@@ -99,7 +101,7 @@ class RollCallRollbackTest {
         rolledBack(town);
         join(15);
         town.does(Town.agent(AP), call("a0", revision("b")));
-        assertThat(town.refused(Town.agent(AP), call("new")).detail()).contains("at most 16 agents");
+        assertCause(town.refused(Town.agent(AP), call("new"))).has(RegionRefusal.TOO_MANY_AGENTS, 16);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3), AP));
         town.does(Town.agent(AP), call("new"));
     }

@@ -10,34 +10,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RollbackTargetTableTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            # before                                                    | cause             | regions  | serve
+            # before                                                                      | cause             | regions  | serve
             # an abort or a rejection takes back only what its own rollout has earned
-            live v2, rollout v1, abort, confirm                         | rollback v2       | ap eu us | v1
-            live v2, rollout v1, advance ap, abort, confirm             | rollback v2       | ap eu us | v1
-            live v2, rollout v1, promote ap, abort, confirm             | rollback v2       | ap eu us | v1
-            live v2, live v3, request v2, reject                        | rollback v3       | ap eu us | v2
-            live v2, rollout v3, promote ap, abort, confirm             | rollback v2       | ap eu us | v1
+            live v2, rollout v1, abort, confirm                                           | rollback v2       | ap eu us | v1
+            live v2, rollout v1, advance ap, abort, confirm                               | rollback v2       | ap eu us | v1
+            live v2, rollout v1, promote ap, abort, confirm                               | rollback v2       | ap eu us | v1
+            live v2, live v3, request v2, reject                                          | rollback v3       | ap eu us | v2
+            live v2, rollout v3, promote ap, abort, confirm                               | rollback v2       | ap eu us | v1
             # a person may name a version that has served well in another region only, or before a stop
-            live v2, rollout v3 us, promote us                          | rollback v2 to v3 | ap eu us | v3
-            live v2, stop, confirm, live v2                             | rollback v2 to v1 | ap eu us | v1
+            live v2, rollout v3 us, promote us                                            | rollback v2 to v3 | ap eu us | v3
+            live v2, stop, confirm, live v2                                               | rollback v2 to v1 | ap eu us | v1
             # a stop withdraws the version that it stops, and no earlier one
-            live v2, stop, confirm, live v3                             | rollback v3       | ap eu us | v1
-            live v2, stop, confirm, live v2                             | rollback v2       | ap eu us | v1
-            live v2, stop, confirm, rollout v3, advance ap, confirm     | fail ap           | ap       | v1
-            live v2, live v3, stop, rollback v2 ap, confirm, live v3    | rollback v3       | ap       | v1
+            live v2, stop, confirm, live v3                                               | rollback v3       | ap eu us | v1
+            live v2, stop, confirm, live v2                                               | rollback v2       | ap eu us | v1
+            live v2, stop, confirm, rollout v3, advance ap, confirm                       | fail ap           | ap       | v1
+            live v2, live v3, stop, rollback v2 ap, confirm, live v3                      | rollback v3       | ap       | v1
             # only harm brings a version from before the stop back
-            live v2, stop, confirm, rollout v3 ap, advance ap           | abort             | ap       | nothing
-            live v2, stop, confirm, rollout v3, advance ap, confirm     | abort             | ap       | nothing
-            live v2, stop, confirm, rollout v3 ap, advance ap           | unservable v3 ap  | ap       | nothing
-            live v2, stop, confirm, rollout v3, advance ap, confirm     | unservable v3 ap  | ap       | v3
+            live v2, stop, confirm, rollout v3 ap, advance ap                             | abort             | ap       | nothing
+            live v2, stop, confirm, rollout v3, advance ap, confirm                       | abort             | ap       | nothing
+            live v2, stop, confirm, rollout v3 ap, advance ap                             | unservable v3 ap  | ap       | nothing
+            live v2, stop, confirm, rollout v3, advance ap, confirm                       | unservable v3 ap  | ap       | v3
             # and never one that its callers cannot use
-            live v2, stop, confirm, register-with-other-inputs v4, rollout v4, advance ap | fail ap | ap | nothing
+            live v2, stop, confirm, register-with-other-inputs v4, rollout v4, advance ap | fail ap           | ap       | nothing
             # an outage costs a region no version
-            rollout v2 ap, promote ap, rollout v2, promote ap           | unservable v2 ap  | ap       | v2
-            all-at-once eu, unservable v1 eu, rollout v2 eu, advance eu | unservable v2 eu  | eu       | v1
+            rollout v2 ap, promote ap, rollout v2, promote ap                             | unservable v2 ap  | ap       | v2
+            policy all-at-once eu, unservable v1 eu, rollout v2 eu, advance eu            | unservable v2 eu  | eu       | v1
             # a version that was rolled back while the fix loaded is not kept
-            all-at-once eu, rollout v2 eu, advance eu, rollback v1      | unservable v2 eu  | eu       | nothing
-            all-at-once eu, rollout v2 eu, advance eu, rollback v1 eu   | unservable v2 eu  | eu       | nothing
+            policy all-at-once eu, rollout v2 eu, advance eu, rollback v1                 | unservable v2 eu  | eu       | nothing
+            policy all-at-once eu, rollout v2 eu, advance eu, rollback v1 eu              | unservable v2 eu  | eu       | nothing
             """)
     void the_target(String before, String cause, String regions, String serve) {
         Town town = Script.played(before + ", " + cause);

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -7,6 +8,7 @@ import io.althing.registry.evidence.Dependence;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.VoteCounting;
@@ -112,7 +114,7 @@ class RollbackVoteStoryTest {
         town.passes(30_000);
         assertThat(town.rollbackVote(rollbackVote).result()).isEqualTo(RollbackVote.Result.UNDECIDED);
         assertThat(town.rollout(rollout).state()).isEqualTo(Rollout.State.PAUSED);
-        assertThat(town.rollout(rollout).why()).contains("operator");
+        assertCause(town.rollout(rollout).cause()).has(Cause.ResumeOrAbort.class);
         assertThat(town.target(Town.US).canary()).isPresent();
     }
 
@@ -240,7 +242,8 @@ class RollbackVoteStoryTest {
         assertThat(town.refused(Town.agent(Town.AP),
                 new Command.OpenRollbackVote(rollbackVote, rollout, Town.AP, thrice, good.basis(), good.checkCounts(),
                         good.journal(), good.signature())))
-                .isInstanceOfSatisfying(Rejection.InvalidField.class, r -> assertThat(r.detail()).contains("twice"));
+                .isInstanceOfSatisfying(Rejection.InvalidField.class,
+                        r -> assertCause(r).has(RollbackRefusal.METRIC_NAMED_TWICE));
         town.does(Town.agent(Town.AP), good);
         assertThat(town.refused(Town.agent(Town.US), Papers.vote(rollbackVote, Town.US, Vote.Choice.ABSTAIN, thrice)))
                 .isInstanceOf(Rejection.InvalidField.class);

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.artifact.IoSchema;
@@ -8,6 +9,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.RegionRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.Region;
@@ -55,8 +57,8 @@ class RolloutStoryTest {
         town.climb(id, Town.EU, 2);
         assertThat(town.rollout(id).state()).as("eu-west has not said yet that it serves v2")
                 .isEqualTo(Rollout.State.RUNNING);
-        assertThat(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow().detail())
-                .startsWith("eu-west has not confirmed yet that it serves v2 at 100 %; if its agent stays away, go on");
+        assertCause(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow())
+                .is(Wait.UnconfirmedStep.class, "v2", "eu-west", 10000, "not strands", "not stop");
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
     }
@@ -115,7 +117,7 @@ class RolloutStoryTest {
                 Town.signed(Town.AP)));
         assertThat(town.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
-        assertThat(town.rollout(id).why()).contains("ap-south rolled back by itself: 300 users", "a person must look");
+        assertCause(town.rollout(id).cause()).has(Cause.WentBackAlone.class, "ap-south").has(Cause.LookIntoIt.class);
     }
 
     @Test
@@ -124,9 +126,9 @@ class RolloutStoryTest {
         ServingTarget target = town.target(Town.AP);
         var whole = new ServingTarget.Actual(target.index(), target.stable(), Optional.of(Town.V2), 1_000,
                 Instant.EPOCH);
-        assertThat(town.refused(Town.agent(Town.AP),
-                new Command.ReportActual(Town.DIGITS, Town.AP, whole, "nothing", Town.signed(Town.AP))).detail())
-                .contains("took no canary back");
+        assertCause(town.refused(Town.agent(Town.AP),
+                new Command.ReportActual(Town.DIGITS, Town.AP, whole, "nothing", Town.signed(Town.AP))))
+                .has(RegionRefusal.NO_CANARY_TAKEN_BACK);
     }
 
     @Test
@@ -140,14 +142,14 @@ class RolloutStoryTest {
                 new ServingTarget.Actual(target.index(), target.stable(), Optional.empty(), 0, Instant.EPOCH),
                 "", Town.signed(Town.AP)));
         assertThat(town.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
-        assertThat(town.part(id, Town.AP).why()).contains("rolled back by itself");
+        assertCause(town.part(id, Town.AP).cause()).has(Cause.WentBackAlone.class);
         assertThat(town.target(Town.AP).canary()).as("the registry shows what is served").isEmpty();
         town.promote(id, Town.US);
         town.passes(1_000);
         town.promote(id, Town.EU);
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("everywhere but in ap-south");
+        assertCause(town.rollout(id).cause()).has(Cause.Partly.class);
     }
 
     @Test
@@ -263,7 +265,7 @@ class RolloutStoryTest {
         town.advance(id, Town.AP);
         town.does(Town.OPERATOR, town.rollback(Optional.empty(), Town.AP));
         town.confirmAll();
-        assertThat(town.part(id, Town.EU).why()).contains("waited for ap-south");
+        assertCause(town.part(id, Town.EU).cause()).has(Cause.AwaitedLeft.class, "ap-south");
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 
@@ -282,8 +284,8 @@ class RolloutStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-        assertThat(town.rollout(id).why())
-                .contains("us-east cannot serve digits v2: the file is no ONNX model");
+        assertCause(town.rollout(id).cause()).has(Cause.CannotServe.class, "us-east", "digits", "v2",
+                "the file is no ONNX model");
         Town.REGIONS.forEach(r -> assertThat(town.target(r).stable()).contains(Town.V1));
         town.live(Town.V3);
     }
@@ -308,14 +310,14 @@ class RolloutStoryTest {
         town.confirm(Town.AP);
         town.advance(id, Town.US);
         cannot(Town.US, Town.V2);
-        assertThat(town.part(id, Town.US).why()).contains("us-east cannot serve digits v2");
+        assertCause(town.part(id, Town.US).cause()).has(Cause.CannotServe.class, "us-east", "digits", "v2");
         assertThat(town.target(Town.US).canary()).isEmpty();
         town.promote(id, Town.AP);
         town.passes(1_000);
         town.promote(id, Town.EU);
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("everywhere but in us-east");
+        assertCause(town.rollout(id).cause()).has(Cause.Partly.class);
     }
 
     private static Command.RequestRollout request(VersionId version) {

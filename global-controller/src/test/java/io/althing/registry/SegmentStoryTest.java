@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
@@ -16,6 +17,10 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.AccessRefusal;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RollbackRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
@@ -34,8 +39,8 @@ class SegmentStoryTest {
     private final Town town = Town.serving(0);
     private final TownSegment pro = TownSegment.created(town, "pro");
 
-    private String refusal(Command command) {
-        return town.refused(ADMIN, command).detail();
+    private Rejection refusal(Command command) {
+        return town.refused(ADMIN, command);
     }
 
     private Command rollback(Optional<VersionId> version) {
@@ -70,11 +75,11 @@ class SegmentStoryTest {
 
     @Test
     void a_model_that_is_served_or_on_its_way_cannot_become_a_segment() {
-        assertThat(refusal(TownSegment.prepared(town, "a").live(V2).creation())).contains("without a rollout",
-                "model stop digits.a");
+        assertCause(refusal(TownSegment.prepared(town, "a").live(V2).creation()))
+                .has(CatalogRefusal.SEGMENT_MODEL_SERVED).has(CatalogRefusal.MODEL_SERVED, "digits.a");
         TownSegment coming = TownSegment.prepared(town, "b");
         coming.rollout(V2);
-        assertThat(refusal(coming.creation())).contains("has not ended");
+        assertCause(refusal(coming.creation())).has(CatalogRefusal.ROLLOUT_UNFINISHED);
     }
 
     @Test
@@ -82,8 +87,8 @@ class SegmentStoryTest {
         var freeze = new FreezeId(town.ulid());
         town.does(OPERATOR, new FreezeRollouts(freeze, Town.NOON, List.of(AP), List.of("digits"), "a sale"));
         RolloutId id = pro.rollout(V2);
-        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
-                .contains("is frozen").endsWith("--models digits.pro");
+        assertCause(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow()).endsWith(Wait.Frozen.class,
+                "digits.pro");
         town.advance(id, US);
 
         town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of("digits.pro"), ""));
@@ -102,25 +107,27 @@ class SegmentStoryTest {
             }
         }
         town.does(limited("digits*"), creation);
-        assertThat(town.refused(limited("digits.*"), new Command.PauseRollout(pro.rollout(V2), "")).detail())
-                .contains("roles for both");
+        assertCause(town.refused(limited("digits.*"), new Command.PauseRollout(pro.rollout(V2), "")))
+                .has(AccessRefusal.SEGMENT_NEEDS_BOTH);
     }
 
     @Test
     void segments_are_well_formed_unique_few_and_not_nested() {
-        assertThat(refusal(new CatalogCommand.CreateSegment(DIGITS, "a/b", "plan", List.of("x"))))
-                .contains("lower-case");
-        assertThat(refusal(new CatalogCommand.CreateSegment(DIGITS, "a", "plan", List.of("x,y")))).contains("commas");
-        assertThat(refusal(new TownSegment(town, "a").creation())).contains("no model 'digits.a'");
-        assertThat(refusal(pro.creation())).contains("already");
-        assertThat(refusal(new CatalogCommand.CreateSegment(pro.model(), "a", "plan", List.of("x"))))
-                .contains("cannot have segments");
+        assertCause(refusal(new CatalogCommand.CreateSegment(DIGITS, "a/b", "plan", List.of("x"))))
+                .has(CatalogRefusal.SEGMENT_WORD);
+        assertCause(refusal(new CatalogCommand.CreateSegment(DIGITS, "a", "plan", List.of("x,y"))))
+                .has(CatalogRefusal.SEGMENT_VALUE);
+        assertCause(refusal(new TownSegment(town, "a").creation())).has(CatalogRefusal.NO_MODEL_FOR_SEGMENT,
+                "digits.a");
+        assertCause(refusal(pro.creation())).has(CatalogRefusal.SEGMENT_EXISTS);
+        assertCause(refusal(new CatalogCommand.CreateSegment(pro.model(), "a", "plan", List.of("x"))))
+                .has(CatalogRefusal.NESTED_SEGMENT);
         TownSegment middle = TownSegment.prepared(town, "a");
         TownSegment.prepared(town, "a.b");
         town.does(OPERATOR, new CatalogCommand.CreateSegment(middle.model(), "b", "plan", List.of("x")));
-        assertThat(refusal(middle.creation())).contains("cannot have segments");
+        assertCause(refusal(middle.creation())).has(CatalogRefusal.NESTED_SEGMENT);
         IntStream.range(1, 8).forEach(i -> TownSegment.created(town, "s" + i));
-        assertThat(refusal(TownSegment.prepared(town, "z").creation())).contains("at most 8");
+        assertCause(refusal(TownSegment.prepared(town, "z").creation())).has(CatalogRefusal.TOO_MANY_SEGMENTS, 8);
     }
 
     @Test
@@ -132,8 +139,8 @@ class SegmentStoryTest {
         var more = new VersionId("more");
         pro.register(pro.model(), other, new IoSchema(usual.inputs(), List.of(why)));
         pro.register(pro.model(), more, extended);
-        assertThat(refusal(pro.request(other))).contains("output 'output' is gone");
-        assertThat(refusal(pro.request(more))).contains("'why' is new");
+        assertCause(refusal(pro.request(other))).has(CatalogRefusal.TENSOR_GONE, "output", "output");
+        assertCause(refusal(pro.request(more))).has(CatalogRefusal.TENSOR_NOT_IN_MAIN_MODEL, "why");
         pro.register(DIGITS, more, extended);
         town.live(more);
         assertThat(pro.live(V1).live(more).targets()).containsOnly("more");
@@ -156,8 +163,9 @@ class SegmentStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         assertThat(pro.targets()).containsOnly("v1");
         assertThat(other.targets()).containsOnly("v3");
-        assertThat(refusal(other.request(V2))).contains("is quarantined (with digits v2, whose files it has");
-        assertThat(refusal(town.rollback(Optional.of(V2)))).contains("already rolled back");
+        assertCause(refusal(other.request(V2))).has(RolloutRefusal.VERSION_QUARANTINED, "v2")
+                .has(Cause.SameFilesQuarantined.class, "digits", "v2");
+        assertCause(refusal(town.rollback(Optional.of(V2)))).has(RollbackRefusal.GONE_EVERYWHERE);
     }
 
     @Test
@@ -167,7 +175,8 @@ class SegmentStoryTest {
         town.confirmAll();
         town.live(V3);
         var deletion = new CatalogCommand.DeleteVersion(DIGITS, V2, "tidy");
-        assertThat(refusal(deletion)).contains("its quarantine also holds for digits.pro v2");
+        assertCause(refusal(deletion)).has(CatalogRefusal.QUARANTINE_HOLDS_FOR_COPY, "digits", "v2", "digits.pro",
+                "v2");
 
         town.does(OPERATOR, new CatalogCommand.DeleteVersion(new ModelName("digits.pro"), V2, "tidy"));
         town.does(OPERATOR, deletion);
@@ -210,15 +219,15 @@ class SegmentStoryTest {
         pro.live(V2);
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "unused"));
         assertThat(pro.targets()).containsExactly("nothing", "v2");
-        assertThat(refusal(pro.request(V3))).contains("ap-south does not serve digits");
+        assertCause(refusal(pro.request(V3))).has(CatalogRefusal.MAIN_MODEL_NOT_SERVED, "ap-south", "digits");
     }
 
     @Test
     void a_segment_keeps_both_models_until_its_deletion_stops_its_own() {
-        assertThat(refusal(new CatalogCommand.DeleteModel(pro.model(), "")))
-                .contains("althing segment delete digits pro");
-        assertThat(refusal(new CatalogCommand.RenameModel(DIGITS, new ModelName("d"), Optional.empty())))
-                .contains("segment delete");
+        assertCause(refusal(new CatalogCommand.DeleteModel(pro.model(), ""))).has(CatalogRefusal.DELETE_SEGMENT_FIRST,
+                "digits", "pro");
+        assertCause(refusal(new CatalogCommand.RenameModel(DIGITS, new ModelName("d"), Optional.empty())))
+                .has(CatalogRefusal.DELETE_SEGMENT_FIRST);
         pro.live(V2);
         town.does(OPERATOR, new CatalogCommand.DeleteSegment(DIGITS, "pro"));
         assertThat(pro.targets()).containsOnly("nothing");

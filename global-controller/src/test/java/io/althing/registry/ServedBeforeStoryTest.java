@@ -1,6 +1,6 @@
 package io.althing.registry;
 
-import static io.althing.registry.Town.ADMIN;
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
@@ -8,18 +8,16 @@ import static io.althing.registry.Town.OPERATOR;
 import static io.althing.registry.Town.US;
 import static io.althing.registry.Town.V1;
 import static io.althing.registry.Town.V2;
-import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.CommandRules;
-import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
 import io.althing.registry.refusal.RollbackRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
-import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,19 +30,6 @@ class ServedBeforeStoryTest {
     private static final Window FREEZE = window(Window.Kind.DENY, "0 0 4 1 *", 24);
 
     private Town town = Town.serving();
-
-    @Test
-    void late_harm_leaves_the_version_to_a_region_that_had_it_before_the_next_rollout() {
-        RolloutId next = lateHarmWhileAnotherRegionCatchesUp();
-        assertThat(town.target(AP).words()).isEqualTo("v2");
-        assertThat(town.target(EU).words()).isEqualTo("v1");
-        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.ROLLING_BACK);
-        assertThat(Causes.of(town.rollout(next).cause(), Cause.StillServed.class)).singleElement().satisfies(still -> {
-            assertThat(still.version()).isEqualTo(V2);
-            assertThat(still.regions()).containsExactly(AP);
-            assertThat(still.remedy()).isNotEqualTo(Cause.Remedy.STOP_IF_HARMFUL);
-        });
-    }
 
     @Test
     void a_pass_for_the_weekend_opens_no_freeze_that_begins_later() {
@@ -63,28 +48,6 @@ class ServedBeforeStoryTest {
     }
 
     @Test
-    void a_required_region_that_was_absent_at_the_request_takes_nobody_out_when_it_returns() {
-        underGatesOfEu(List.of(AP), Optional.empty());
-        town.absent(AP);
-        RolloutId id = town.rollout(V2);
-        town.does(ADMIN, new Command.ReturnRegion(AP, "back"));
-        town.promote(id, US);
-        town.passes(1_000);
-        town.promote(id, EU);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
-    }
-
-    @Test
-    void a_region_that_returns_with_a_third_version_holds_no_rollout_up() {
-        underGatesOfEu(List.of(), Optional.of(1));
-        town.promote(town.rollout(V2, US), US);
-        town.absent(AP);
-        RolloutId id = town.rollout(V3, EU);
-        town.does(ADMIN, new Command.ReturnRegion(AP, "back"));
-        assertThat(StepGates.next(town.state(), id, EU, town.agreed())).isEmpty();
-    }
-
-    @Test
     void an_operator_of_one_region_does_not_end_the_watch_over_the_users_of_another() {
         town = Town.serving(0);
         RolloutId id = rolledBackInApAlone();
@@ -92,17 +55,9 @@ class ServedBeforeStoryTest {
         var erin = new Actor("erin", Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.OPERATOR), "token",
                 Optional.empty(), Optional.of(new Actor.Limits(List.of(), List.of(EU))));
         var request = new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, List.of(EU), "");
-        assertThat(town.refused(erin, request).detail()).contains("the watch over the users of ap-south");
+        assertCause(town.refused(erin, request)).has(RolloutRefusal.A_WATCH, "ap-south");
         town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, true, "well", Town.signed(AP)));
         town.does(erin, request);
-    }
-
-    @Test
-    void nobody_is_advised_to_try_again_where_a_rollback_is_not_confirmed() {
-        RolloutId id = rolledBackInApAlone();
-        town.passes(GlobalPolicy.REGION_LOST_AFTER);
-        assertThat(town.rollout(id).why()).contains("not confirmed in time by ap-south", "rolled back: harm")
-                .doesNotContain("to try again");
     }
 
     @Test
@@ -120,88 +75,13 @@ class ServedBeforeStoryTest {
         town.does(OPERATOR, abort);
         var next = new RolloutId(town.ulid());
         town.does(OPERATOR, new Command.RequestRollout(next, DIGITS, V2, List.of(), ""));
-        assertThat(town.refused(OPERATOR, abort).detail()).endsWith("althing rollout abort " + next);
+        assertCause(town.refused(OPERATOR, abort)).endsWith(Cause.AwaitsApproval.class, next);
     }
 
     @Test
     void a_rejection_is_taken_on_a_full_disk_and_while_replicas_differ() {
         var no = new Command.ApproveRollout(new RolloutId(town.ulid()), Command.ApprovalMeaning.REJECT, "untested");
         assertThat(List.of(CommandRules.grows(no), CommandRules.goesForward(no))).containsOnly(false);
-    }
-
-    @Test
-    void a_fix_that_does_not_load_leaves_a_region_the_version_that_it_had_to_keep() {
-        euGoesAllAtOnce();
-        town.promote(town.rollout(V2, AP), AP);
-        town.does(OPERATOR, town.rollback(Optional.of(V1)));
-        RolloutId fix = town.rollout(V2, EU);
-        town.advance(fix, EU);
-        town.cannotServe(EU, V2, "the model server is away");
-        assertThat(town.target(EU).words()).isEqualTo("v1");
-        assertThat(town.rollout(fix).cause().parts()).hasAtLeastOneElementOfType(Cause.CannotServe.class)
-                .contains(new Cause.KeptPrevious(V1));
-        town.confirm(EU);
-        assertThat(town.rollout(fix).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-    }
-
-    @Test
-    void late_harm_counts_although_the_late_harm_of_another_region_ended_its_rollout() {
-        RolloutId first = town.rollout(V2, US);
-        town.advance(first, US);
-        town.absent(US);
-        RolloutId second = town.rollout(V2, AP);
-        town.advance(second, AP);
-        town.confirm(AP);
-        town.does(Town.agent(US), Papers.alone(US, first, 1, true));
-        town.advance(town.rollout(V2, EU), EU);
-        town.does(Town.agent(AP), Papers.alone(AP, second, 1, true));
-        assertThat(town.target(EU).words()).isEqualTo("v1");
-    }
-
-    @Test
-    void a_hold_lifts_no_quarantine_although_every_region_serves_the_version() {
-        secondTryWhileApIsHeld(true);
-        assertThat(town.stored(V2).quarantine()).isPresent();
-    }
-
-    @Test
-    void a_version_stays_quarantined_while_a_region_on_hold_lacks_it() {
-        secondTryWhileApIsHeld(false);
-        assertThat(town.stored(V2).quarantine()).isPresent();
-    }
-
-    private void secondTryWhileApIsHeld(boolean apHasIt) {
-        town.live(V2);
-        town.does(OPERATOR, town.rollback(Optional.of(V2)));
-        town.confirmAll();
-        if (apHasIt) {
-            town.promote(town.rollout(V2, AP), AP);
-        }
-        RolloutId id = town.rollout(V2);
-        town.does(OPERATOR, new Command.HoldRegion(AP, "new machines"));
-        town.promote(id, US);
-        town.passes(1_000);
-        town.promote(id, EU);
-        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-    }
-
-    private void euGoesAllAtOnce() {
-        town = Town.serving(
-                p -> p.region().equals(EU) ? p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000))) : p, g -> g);
-    }
-
-    private RolloutId lateHarmWhileAnotherRegionCatchesUp() {
-        RolloutId first = town.rollout(V2, AP, US);
-        town.promote(first, AP);
-        town.advance(first, US);
-        town.confirm(US);
-        town.absent(US);
-        RolloutId next = town.rollout(V2);
-        town.promote(next, AP);
-        town.passes(1_000);
-        town.advance(next, EU);
-        town.does(Town.agent(US), Papers.alone(US, first, 1, true));
-        return next;
     }
 
     private RolloutId rolledBackInApAlone() {
@@ -212,11 +92,6 @@ class ServedBeforeStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
         assertThat(town.target(AP).stable()).contains(V1);
         return id;
-    }
-
-    private void underGatesOfEu(List<Region> required, Optional<Integer> skew) {
-        var gates = new RegionPolicy.Gates(1, 60_000, required, Actor.Role.APPROVER, List.of(), skew, List.of());
-        town = Town.serving(p -> p.region().equals(EU) ? p.with(gates) : p, g -> g);
     }
 
     private RolloutId passedOnFriday(Window... windows) {

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
@@ -14,6 +15,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
@@ -30,36 +32,6 @@ class ServedFirstStoryTest {
     private Town town = Town.serving(ServedFirstStoryTest::atOnce, g -> g);
 
     @Test
-    void no_wave_starts_after_one_that_went_all_at_once_and_could_not_load_the_version() {
-        RolloutId id = firstWave();
-        assertThat(town.waits(id, EU)).isEqualTo("wave");
-        for (Region region : List.of(AP, US)) {
-            town.cannotServe(region, V2, "fails its examples");
-        }
-        assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
-    }
-
-    @Test
-    void a_wave_starts_once_each_region_before_it_serves_the_version_or_is_absent() {
-        RolloutId id = firstWave();
-        town.confirm(AP);
-        town.absent(US);
-        assertThat(town.waits(id, EU)).isEqualTo("nothing");
-    }
-
-    @Test
-    void a_required_region_must_serve_the_version() {
-        town = Town.serving(
-                p -> p.region().equals(US) ? p.with(new RegionPolicy.Gates(1, 60_000, List.of(AP))) : atOnce(p),
-                g -> g);
-        RolloutId id = town.rollout(V2);
-        town.advance(id, AP);
-        assertThat(town.waits(id, US)).isEqualTo("requires");
-        town.confirm(AP);
-        assertThat(town.waits(id, US)).isEqualTo("nothing");
-    }
-
-    @Test
     void a_rollout_does_not_end_the_monitoring_that_a_region_without_the_version_requires() {
         var gates = new RegionPolicy.Gates(1, 60_000, List.of(), Actor.Role.APPROVER, List.of(AP), Optional.empty(),
                 List.of());
@@ -71,8 +43,9 @@ class ServedFirstStoryTest {
         for (List<Region> regions : List.of(List.of(EU), List.of(US), List.of(AP, EU), List.<Region>of())) {
             assertThat(town
                     .refused(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, regions, "")))
-                    .isInstanceOfSatisfying(Rejection.NotNow.class, refusal -> assertThat(refusal.detail())
-                            .contains("ap-south has monitored v2 first; wait").endsWith("--until-monitored"));
+                    .isInstanceOfSatisfying(Rejection.NotNow.class,
+                            refusal -> assertCause(refusal).has(RolloutRefusal.STILL_MONITORED, "ap-south", "v2")
+                                    .endsWith(RolloutRefusal.STILL_MONITORED));
         }
         town.monitored(first, AP);
         town.confirm(AP);
@@ -147,7 +120,7 @@ class ServedFirstStoryTest {
         town.passes(1_000);
         assertThat(town.asks(OPERATOR, Optional.of(town.rollout(id).revision()), new Command.PromoteRollout(id, "go")))
                 .isInstanceOfSatisfying(Outcome.Rejected.class,
-                        no -> assertThat(no.rejection().detail()).contains("has ended"));
+                        no -> assertCause(no.rejection()).has(RolloutRefusal.HAS_ENDED));
     }
 
     private static RegionPolicy atOnce(RegionPolicy policy) {

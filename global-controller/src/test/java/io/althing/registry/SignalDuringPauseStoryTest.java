@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -29,7 +30,8 @@ class SignalDuringPauseStoryTest {
                 new Command.ReportFinding(id, Town.AP, Finding.ANOMALY, "an unusual check", Town.signed(Town.AP)));
 
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
-        assertThat(town.rollout(id).why()).contains("ap-south: anomaly: an unusual check", "lunch");
+        assertCause(town.rollout(id).cause()).has(Cause.Found.class, "ap-south", "anomaly", "an unusual check")
+                .has(Cause.ByPerson.class, "lunch");
         assertThat(town.part(id, Town.AP).stepPassed()).isFalse();
         assertThat(town.asks(Town.OPERATOR, Optional.of(seen), new Command.ResumeRollout(id, "back")))
                 .isInstanceOf(Outcome.Rejected.class);

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.OPERATOR;
 import static io.althing.registry.Town.US;
@@ -34,7 +35,7 @@ class StopAfterRollbackTest {
         town.confirmAll();
         town.passes(3_600_000);
         assertEndedRolledBack();
-        assertThat(town.rollout(id).why()).containsOnlyOnce("the model was stopped in ap-south, us-east");
+        assertCause(town.rollout(id).cause()).has(Cause.StoppedBeforeRecovery.class, "ap-south", "us-east");
     }
 
     @Test
@@ -51,7 +52,7 @@ class StopAfterRollbackTest {
         assertThat(town.rollout(id).ended(town.state())).isFalse();
         report(true);
         assertEndedRolledBack();
-        assertThat(town.rollout(id).why()).startsWith("the model was stopped in ap-south before");
+        assertCause(town.rollout(id).cause()).is(Cause.StoppedBeforeRecovery.class, "ap-south");
     }
 
     @Test
@@ -60,7 +61,7 @@ class StopAfterRollbackTest {
         stop(AP);
         report(false);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).startsWith("users did not recover in us-east;");
+        assertCause(town.rollout(id).cause()).is(Cause.NotRecovered.class, "us-east");
     }
 
     @Test
@@ -69,8 +70,7 @@ class StopAfterRollbackTest {
         stop(Town.EU);
         town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, true, "well", Town.signed(AP)));
         report(true);
-        assertThat(town.rollout(id).why())
-                .startsWith("users recovered in ap-south, us-east, but the model is not served in eu-west");
+        assertCause(town.rollout(id).cause()).is(Cause.Recovered.class, "ap-south", "us-east", "eu-west");
     }
 
     private void stop(Region... regions) {

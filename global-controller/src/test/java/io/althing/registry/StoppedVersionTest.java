@@ -1,8 +1,11 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
+import io.althing.registry.refusal.RollbackRefusal;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
@@ -16,20 +19,21 @@ class StoppedVersionTest {
     void a_rollback_that_names_it_quarantines_it_and_serves_nothing_again() {
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "leaks"));
         town.confirmAll();
-        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.empty())).detail()).contains("not quarantined",
-                "althing rollback digits v1");
+        assertCause(town.refused(Town.OPERATOR, town.rollback(Optional.empty())))
+                .has(RollbackRefusal.GONE_UNQUARANTINED).has(RollbackRefusal.ROLLBACK_COMMAND, "digits", "v1");
 
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1)));
 
-        assertThat(town
+        assertCause(town
                 .refused(Town.OPERATOR,
-                        new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V1, List.of(), ""))
-                .detail()).contains("quarantined");
+                        new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V1, List.of(), "")))
+                .has(RolloutRefusal.VERSION_QUARANTINED);
         assertThat(town.target(Town.AP).stable()).isEmpty();
         assertThat(Regions.leftWithNothing(town.state(), town.target(Town.AP))).isFalse();
-        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V1))).detail())
-                .contains("already rolled back");
-        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))).detail()).contains("never served");
+        assertCause(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V1))))
+                .has(RollbackRefusal.GONE_EVERYWHERE);
+        assertCause(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))))
+                .has(RollbackRefusal.GONE_EVERYWHERE);
     }
 
     @Test

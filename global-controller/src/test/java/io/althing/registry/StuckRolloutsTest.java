@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
@@ -9,6 +10,7 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.refusal.RegionRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -65,8 +67,8 @@ class StuckRolloutsTest {
         patient.passed(id, Town.AP, true);
         patient.doesAt(Town.OPERATOR, patient.rollout(id).revision(), new Command.PromoteRollout(id, "well"));
         abort(patient, id);
-        assertThat(patient.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.AP, 2)).detail())
-                .contains("aborted");
+        assertCause(patient.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.AP, 2)))
+                .has(Wait.NotRunning.class, "aborted");
         nobodyServes(patient, Town.V2);
     }
 
@@ -77,9 +79,9 @@ class StuckRolloutsTest {
         ServingTarget old = town.target(Town.AP);
         abort(town, id);
         var late = new ServingTarget.Actual(old.index(), old.stable(), Optional.of(Town.V2), 1_000, Town.NOON);
-        assertThat(town.refused(Town.agent(Town.AP),
-                new Command.ReportActual(Town.DIGITS, Town.AP, late, "", Town.signed(Town.AP))).detail())
-                .contains("read it again");
+        assertCause(town.refused(Town.agent(Town.AP),
+                new Command.ReportActual(Town.DIGITS, Town.AP, late, "", Town.signed(Town.AP))))
+                .has(RegionRefusal.TARGET_CHANGED);
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         nobodyServes(town, Town.V2);
     }
@@ -115,7 +117,7 @@ class StuckRolloutsTest {
         abort(town, id);
         town.confirmAll();
         town.passes(60_000);
-        Town.REGIONS.forEach(r -> assertThat(wait(town, id, r).orElseThrow().detail()).contains("aborted"));
+        Town.REGIONS.forEach(r -> assertCause(wait(town, id, r).orElseThrow()).has(Wait.NotRunning.class, "aborted"));
         assertThat(town.asks(Town.OPERATOR, Optional.of(town.rollout(id).revision()),
                 new Command.ResumeRollout(id, "again"))).isInstanceOf(Outcome.Rejected.class);
         assertThat(town.state().all(Table.ACTIVE_ROLLOUTS, "")).isEmpty();
@@ -136,7 +138,7 @@ class StuckRolloutsTest {
         RolloutId id = patient.rollout(Town.V2);
         patient.advance(id, Town.AP);
         patient.confirmAll();
-        assertThat(wait(patient, id, Town.AP).orElseThrow().detail()).contains("althing rollout promote " + id);
+        assertCause(wait(patient, id, Town.AP).orElseThrow()).has(Wait.Person.class, id);
         var vote = new RollbackVoteId(patient.ulid());
         patient.does(Town.agent(Town.AP), Papers.failedAnalysis(patient, vote, id, Town.AP));
         assertThat(patient.target(Town.AP).names(Town.V2)).isFalse();
@@ -167,16 +169,16 @@ class StuckRolloutsTest {
         town.advance(id, Town.AP);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         nobodyServes(town, Town.V2);
-        assertThat(town.stored(Town.V2).quarantine().orElseThrow()).contains("harm (by olga)");
+        assertCause(town.stored(Town.V2).quarantineCause().orElseThrow()).has(Cause.RolledBack.class, "olga", "harm");
     }
 
     @Test
     void an_approval_that_nobody_gives_is_not_waited_for_for_ever() {
         var id = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        assertThat(wait(town, id, Town.AP).orElseThrow().detail()).contains("althing rollout approve " + id);
+        assertCause(wait(town, id, Town.AP).orElseThrow()).has(Wait.Approval.class, id);
         town.passes(60_000);
-        assertThat(town.rollout(id).why()).isEqualTo("not approved in time: 0 of 1 approvals came");
+        assertCause(town.rollout(id).cause()).is(Cause.NotApproved.class, 0, 1);
     }
 
     @Test
@@ -188,7 +190,7 @@ class StuckRolloutsTest {
                 new Command.ReportFinding(id, Town.AP, Finding.RISK, "0.8 of 1", Town.signed(Town.AP)));
         assertThat(careful.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
         assertThat(careful.target(Town.AP).canary().orElseThrow().weightBasisPoints()).isEqualTo(1_000);
-        assertThat(wait(careful, id, Town.AP).orElseThrow().detail()).contains("althing rollout resume " + id);
+        assertCause(wait(careful, id, Town.AP).orElseThrow()).has(Cause.ResumeOrAbort.class, id);
     }
 
     @Test
@@ -225,8 +227,7 @@ class StuckRolloutsTest {
         Town.REGIONS.forEach(r -> fresh.advance(id, r));
         fresh.confirm(Town.AP);
         fresh.confirm(Town.US);
-        assertThat(wait(fresh, id, Town.EU).orElseThrow().detail())
-                .endsWith("serve nothing there: althing model stop digits --regions eu-west --reason TEXT");
+        assertCause(wait(fresh, id, Town.EU).orElseThrow()).endsWith(Wait.UnconfirmedStep.class, "eu-west", "stop");
         fresh.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU), "away"));
         assertThat(fresh.part(id, Town.EU).phase()).isEqualTo(Phase.ROLLED_BACK);
     }

@@ -393,9 +393,4 @@ public final class Town {
         return "01JAAAAAAAAAAAAAAAAAAAA" + (char) ('A' + ids / 100) + String.format(Locale.ROOT, "%02d", ids++ % 100);
     }
 
-    /** The rule of a refusal that is one for now, and its sentence. */
-    public static String told(Outcome outcome) {
-        Rejection rejection = ((Outcome.Rejected) outcome).rejection();
-        return (rejection instanceof Rejection.NotNow now ? now.rule() + ": " : "") + rejection.detail();
-    }
 }

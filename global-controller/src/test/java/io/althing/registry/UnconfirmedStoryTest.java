@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
@@ -26,7 +27,7 @@ class UnconfirmedStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
         town.rollout(Town.V3);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).contains("before ap-south confirmed the rollback");
+        assertCause(town.rollout(id).cause()).has(Cause.RecoveryCutShort.class, "ap-south");
     }
 
     @Test
@@ -34,7 +35,7 @@ class UnconfirmedStoryTest {
         RolloutId id = badCanaryOfARegionThatFellSilent();
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).contains("not confirmed in time by ap-south, which may still serve v2");
+        assertCause(town.rollout(id).cause()).has(Cause.RollbackUnconfirmed.class, "ap-south", "v2");
         assertThat(town.state().all(Table.DEADLINES, "")).isEmpty();
     }
 
@@ -43,7 +44,7 @@ class UnconfirmedStoryTest {
         RolloutId id = badCanaryOfARegionThatFellSilent();
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "ap-south burned down"));
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
-        assertThat(town.rollout(id).why()).contains("before ap-south confirmed the rollback");
+        assertCause(town.rollout(id).cause()).has(Cause.Aborted.class, "ap-south");
     }
 
     @Test
@@ -53,7 +54,7 @@ class UnconfirmedStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
         town.passes(GlobalPolicy.REGION_LOST_AFTER + 2_000);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ESCALATED);
-        assertThat(town.rollout(id).why()).startsWith("ap-south did not say in time");
+        assertCause(town.rollout(id).cause()).is(Cause.RecoveryUnreported.class, "ap-south");
     }
 
     @Test
@@ -62,7 +63,7 @@ class UnconfirmedStoryTest {
         town.confirmAll();
         town.passes(GlobalPolicy.REGION_LOST_AFTER + 2_000);
         town.rollout(Town.V3);
-        assertThat(town.rollout(id).why()).startsWith("ap-south did not say in time");
+        assertCause(town.rollout(id).cause()).is(Cause.RecoveryUnreported.class, "ap-south");
     }
 
     @Test
@@ -76,7 +77,7 @@ class UnconfirmedStoryTest {
         assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.RUNNING);
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(first).why()).contains("not confirmed in time by eu-west");
+        assertCause(town.rollout(first).cause()).has(Cause.NotConfirmedInTime.class, "eu-west");
     }
 
     @Test
@@ -90,7 +91,7 @@ class UnconfirmedStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
         town.passes(GlobalPolicy.REGION_LOST_AFTER);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);
-        assertThat(town.rollout(id).why()).contains("althing rollout start digits v2 --regions eu-west");
+        assertCause(town.rollout(id).cause()).has(Cause.MayTryAgain.class, "digits", "v2", "eu-west");
         assertThat(town.target(Town.EU).stable()).contains(Town.V1);
     }
 

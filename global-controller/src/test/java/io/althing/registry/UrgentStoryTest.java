@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static io.althing.registry.Town.ADMIN;
 import static io.althing.registry.Town.AP;
 import static io.althing.registry.Town.APPROVER;
@@ -19,6 +20,7 @@ import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.FreezeId;
@@ -99,10 +101,11 @@ public class UrgentStoryTest {
     void a_region_may_forbid_both_and_the_refusal_names_the_way_out() {
         town.agrees(Papers.regionPolicy(EU)
                 .with(new RegionPolicy.Safeguards(3_600_000, RegionPolicy.OnAlarm.ALERT, false)));
-        assertThat(town.refused(OPERATOR, request(V2).urgently()).detail()).contains("eu-west allows no urgent",
-                "--regions ap-south,us-east");
+        assertCause(town.refused(OPERATOR, request(V2).urgently())).has(RolloutRefusal.URGENCY_FORBIDDEN, "eu-west")
+                .has(RolloutRefusal.FIX_OTHERS_FIRST, "ap-south,us-east");
         RolloutId id = town.rollout(V2);
-        assertThat(refused(id, OPERATOR, full(id)).detail()).contains("althing rollback digits v2 --regions eu-west");
+        assertCause(refused(id, OPERATOR, full(id))).has(Cause.WayOut.class, "digits", "v2", "eu-west", "not strands",
+                "not stop");
         town.does(OPERATOR, town.rollback(Optional.of(V2), EU));
         promotes(id, OPERATOR);
         approves(id, APPROVER);
@@ -115,21 +118,20 @@ public class UrgentStoryTest {
         RolloutId id = requests(request(V2).urgently());
         var freeze = new FreezeId(town.ulid());
         town.does(OPERATOR, new FreezeRollouts(freeze, Town.NOON, List.of(EU), List.of(), "a sale"));
-        String lift = "althing unfreeze " + freeze + " --models digits";
-        assertThat(refused(id, APPROVER, new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, "")).detail())
-                .endsWith(lift);
+
+        assertCause(refused(id, APPROVER, new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, "")))
+                .is(Wait.Frozen.class, DIGITS, freeze);
         town.does(OPERATOR, new Command.AbortRollout(id, ""));
-        assertThat(town.refused(OPERATOR, request(V2).urgently()).detail()).endsWith(lift);
+        assertCause(town.refused(OPERATOR, request(V2).urgently())).is(Wait.Frozen.class, DIGITS, freeze);
         RolloutId ordinary = town.rollout(V2);
-        assertThat(refused(ordinary, OPERATOR, full(ordinary)).detail()).endsWith(lift);
+        assertCause(refused(ordinary, OPERATOR, full(ordinary))).is(Wait.Frozen.class, DIGITS, freeze);
     }
 
     @Test
     void a_running_rollout_of_the_model_is_named_with_the_way_past_it() {
         RolloutId id = town.rollout(V2);
-        assertThat(town.refused(OPERATOR, request(V2).urgently()).detail())
-                .contains("althing rollout promote " + id + " --full");
-        assertThat(town.refused(OPERATOR, request(V3).urgently()).detail()).contains("althing rollout abort " + id);
+        assertCause(town.refused(OPERATOR, request(V2).urgently())).has(RolloutRefusal.PROMOTE_INSTEAD, id);
+        assertCause(town.refused(OPERATOR, request(V3).urgently())).has(RolloutRefusal.IN_FLIGHT, id);
     }
 
     @Test
@@ -204,7 +206,7 @@ public class UrgentStoryTest {
         for (Command.RequestRollout request : List.of(request(V2), request(V2).urgently(),
                 new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, List.of(), "")
                         .evenIfQuarantined())) {
-            assertThat(town.refused(OPERATOR, request).detail()).contains("--despite-quarantine");
+            assertCause(town.refused(OPERATOR, request)).has(RolloutRefusal.VERSION_QUARANTINED);
         }
         RolloutId id = requests(request(V2).evenIfQuarantined());
         assertThat(((Event.RolloutRequested) town.last().getFirst()).despiteQuarantine()).get().asString()

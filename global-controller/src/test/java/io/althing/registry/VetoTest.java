@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.policy.GlobalPolicy;
@@ -63,8 +64,8 @@ class VetoTest {
             town.does(Town.agent(Town.EU),
                     Papers.vote(vote, Town.EU, Vote.Choice.ABSTAIN, Papers.evidence(1, 0)));
             assertThat(afterVote(town, vote, Town.US, Vote.Choice.ROLLBACK)).isEqualTo(RollbackVote.Result.OPEN);
-            assertThat(StepGates.next(town.state(), town.rollbackVote(vote).rollout(), Town.US, town.agreed())
-                    .orElseThrow().detail()).endsWith("eu-west may still veto");
+            assertCause(StepGates.next(town.state(), town.rollbackVote(vote).rollout(), Town.US, town.agreed())
+                    .orElseThrow()).endsWith(Wait.OpenVote.class, "eu-west");
             if (inTime) {
                 town.does(Town.agent(Town.EU),
                         Papers.vote(vote, Town.EU, Vote.Choice.KEEP, Papers.evidence(2, 0)));
@@ -112,7 +113,8 @@ class VetoTest {
         town.confirmAll();
         assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsExactly("v1", "v2", "v2");
         assertThat(town.stored(Town.V2).quarantine()).isPresent();
-        assertThat(town.rollout(id).why()).contains("still served in eu-west, us-east", "althing rollback digits v2");
+        assertCause(town.rollout(id).cause()).has(Cause.Spared.class, "eu-west", "us-east", "eu-west")
+                .has(Cause.Spared.class, "digits", "v2");
 
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsOnly("v1");
@@ -138,7 +140,7 @@ class VetoTest {
             town.confirmAll();
             assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsExactly("v1", "v2", "v2");
             assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-            assertThat(town.rollout(id).why()).contains("still served in eu-west, us-east");
+            assertCause(town.rollout(id).cause()).has(Cause.Spared.class, "eu-west", "us-east", "eu-west");
 
             town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
             assertThat(Town.REGIONS).map(region -> town.target(region).words()).containsOnly("v1");

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import static io.althing.registry.CauseAssert.assertCause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
@@ -10,6 +11,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.policy.PolicyRules;
@@ -100,7 +102,8 @@ class WaitingStoryTest {
         town.does(Town.OPERATOR, town.rollback(Optional.empty(), Town.AP));
         assertThat(town.part(id, Town.EU).phase()).as("the others serve one version besides").isEqualTo(Phase.WAITING);
         town.does(Town.OPERATOR, town.rollback(Optional.empty(), Town.US));
-        assertThat(town.part(id, Town.EU).why()).contains("allows 1 other versions", "[v1, v2]");
+        assertCause(town.part(id, Town.EU).cause()).has(Cause.VersionSkew.class, 1).has(Cause.VersionSkew.class, "v1",
+                "v2");
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
     }
 
@@ -183,7 +186,7 @@ class WaitingStoryTest {
         var drift = new Command.ReportFinding(id, Town.AP, Finding.DRIFT, "x has moved", Town.signed(Town.AP));
         town.does(Town.agent(Town.AP), drift);
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, "we know"));
-        assertThat(town.refused(Town.agent(Town.AP), drift).detail()).contains("a finding counts once");
+        assertCause(town.refused(Town.agent(Town.AP), drift)).has(RolloutRefusal.FINDING_TWICE);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.RUNNING);
     }
 
@@ -200,8 +203,7 @@ class WaitingStoryTest {
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "lunch"));
         for (Finding finding : List.of(Finding.DRIFT, Finding.INCONCLUSIVE)) {
             var report = new Command.ReportFinding(id, Town.AP, finding, "so it is", Town.signed(Town.AP));
-            assertThat(town.refused(Town.agent(Town.AP), report).detail()).contains("is paused")
-                    .contains("once it goes on");
+            assertCause(town.refused(Town.agent(Town.AP), report)).has(RolloutRefusal.PAUSED_OTHERWISE);
             town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, "back"));
             town.does(Town.agent(Town.AP), report);
             assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
@@ -220,7 +222,8 @@ class WaitingStoryTest {
                 Town.signed(Town.US)));
         town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
         town.passes(30_000);
-        assertThat(town.rollout(id).why()).contains("undecided").contains("too few users");
+        assertCause(town.rollout(id).cause()).has(Cause.TooFewVotes.class, "atDeadline").has(Cause.Found.class,
+                "inconclusive", "too few users");
     }
 
     @Test
@@ -233,8 +236,8 @@ class WaitingStoryTest {
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, "a fix for ap-south"));
         town.advance(id, Town.AP);
         town.at(Town.NOON.plusSeconds(86_400));
-        assertThat(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.US, 0)).detail())
-                .contains("takes no steps until 2026-01-02T13:00:00Z");
+        assertCause(town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, Town.US, 0)))
+                .has(Wait.ClosedWindow.class, "2026-01-02T13:00:00Z", "not atLeast");
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, "us-east as well"));
         town.advance(id, Town.US);
     }
@@ -311,7 +314,7 @@ class WaitingStoryTest {
         town.does(Town.CONTROLLER, assemble);
         town.does(Town.agent(Town.EU), new Command.VoteOnCandidate(1, 1, Town.EU, false,
                 PolicyRules.objections(Papers.regionPolicy(Town.EU), atOnce), Town.signed(Town.EU)));
-        assertThat(town.refused(Town.CONTROLLER, assemble).detail()).contains("eu-west rejects ap-south's");
+        assertCause(town.refused(Town.CONTROLLER, assemble)).has(Cause.Objected.class, "eu-west", "ap-south");
 
         RegionPolicy p = Papers.regionPolicy(Town.EU);
         town.proposes(new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(),
@@ -353,8 +356,8 @@ class WaitingStoryTest {
         town.advance(id, Town.EU);
         town.confirmAll();
         town.passes(2_000);
-        assertThat(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow().detail())
-                .endsWith("to go on without eu-west: althing rollback digits v2 --regions eu-west --reason TEXT");
+        assertCause(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow())
+                .endsWith(Wait.Evidence.class, "v2", "eu-west", "not strands", "not stop");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);

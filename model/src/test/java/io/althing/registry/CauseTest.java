@@ -12,18 +12,23 @@ import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
+import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CauseTest {
@@ -104,6 +109,34 @@ class CauseTest {
     void a_paused_rollout_names_the_command_that_resumes_it(Cause cause) {
         assertThat(new Wait.NotRunning(new RolloutId(ULID), Rollout.State.PAUSED, cause).detail())
                 .contains("althing rollout resume " + ULID);
+    }
+
+    /** Rows of a cause as JSON and its sentence, with a tab between them. No test of the rules repeats these words. */
+    static Stream<Arguments> sentences() throws IOException {
+        return Files.readAllLines(Path.of("src", "test", "resources", "sentences.tsv")).stream()
+                .map(row -> row.split("\t", 2))
+                .map(row -> Arguments.of(
+                        JSON.read(Cause.class, row[0].getBytes(StandardCharsets.UTF_8), RecordJson.Reading.EXACT),
+                        row[1]));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sentences")
+    void a_cause_has_its_sentence(Cause cause, String sentence) {
+        assertThat(Sentences.of(cause)).isEqualTo(sentence);
+    }
+
+    @Test
+    void every_kind_has_a_row_with_its_sentence() throws IOException {
+        List<Class<?>> known = sentences().<Class<?>>map(row -> kind((Cause) row.get()[0])).toList();
+
+        assertThat(causes().filter(cause -> !known.contains(kind(cause)))
+                .map(cause -> text(JSON.write(Cause.class, cause)) + "\t" + Sentences.of(cause) + "\n")
+                .collect(Collectors.joining())).as("rows that sentences.tsv lacks").isEmpty();
+    }
+
+    private static Class<?> kind(Cause cause) {
+        return cause instanceof Cause.Waits(Wait wait) ? wait.getClass() : cause.getClass();
     }
 
     @Test
