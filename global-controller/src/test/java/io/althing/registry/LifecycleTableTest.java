@@ -44,6 +44,7 @@ class LifecycleTableTest {
             live v2, rollback v2, wait 6m                                                                                     | succeeded, escalated
             rollout v2, promote ap us, hold eu, rollback v2, wait 6m                                                          | succeeded partly, escalated
             rollout v2 ap, promote ap, rollout v2 us, advance us, rollback v2 us, confirm, recovered us, rollback v2, wait 6m | recovered, escalated
+            live v2, rollback v2 ap, wait 6m, rollback v2 eu, wait 20m                                                        | succeeded, escalated, escalated
             """)
     void a_rollout(String acts, String states) {
         var history = new ArrayList<Event>();

@@ -156,7 +156,9 @@ final class Mutants {
                         calls("of", method(JournalAct.Told.class, "of"),
                                 planted("noSequence", JournalAct.Told.class))),
                 mutant("forgets-its-own-rollback", "a heal undoes what a region did alone", PLAN + "LocalState",
-                        woven("wentBack", Advices.No.class)),
+                        // either of the two keeps the canary away
+                        builder -> woven("wentBack", Advices.No.class)
+                                .apply(woven("actWaits", Advices.No.class).apply(builder))),
                 mutant("stays-when-cut-off", "a canary runs on alone for ever", PLAN + "SafetyPlan",
                         woven("partition", Advices.Empty.class)),
                 mutant("ignores-its-own-verdict", "a canary that failed its analysis is left running",

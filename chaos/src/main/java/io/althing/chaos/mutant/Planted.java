@@ -3,6 +3,7 @@ package io.althing.chaos.mutant;
 import io.althing.agent.journal.JournalAct;
 import io.althing.audit.CompactRange;
 import io.althing.audit.TreeNode;
+import io.althing.registry.Cause;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
@@ -18,10 +19,12 @@ import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.Withdrawal;
 import io.althing.registry.rules.rollback.Withdrawals;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.Sha256;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
@@ -169,6 +172,13 @@ public final class Planted {
     /** A pause is overlooked. */
     public static Rollout.State notPaused(Rollout rollout) {
         return rollout.state() == Rollout.State.PAUSED ? Rollout.State.AWAITING_APPROVAL : rollout.state();
+    }
+
+    /** A pause that has begun gets no further reason. */
+    public static void pauseOnce(PendingEvents story, RolloutId id, Cause cause) {
+        if (story.rollout(id).state() != Rollout.State.PAUSED) {
+            Lifecycle.pause(story, id, cause);
+        }
     }
 
     /** No timed pause is left while a person has yet to decide. */

@@ -1,11 +1,13 @@
 package io.althing.chaos.mutant;
 
+import static io.althing.chaos.mutant.Mutants.instead;
 import static io.althing.chaos.mutant.Mutants.planted;
 import static io.althing.chaos.mutant.Mutants.within;
 import static io.althing.chaos.mutant.Mutants.without;
 import static io.althing.chaos.mutant.Mutants.woven;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
+import io.althing.registry.Cause;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -15,6 +17,7 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.rollback.Withdrawal;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -46,7 +49,11 @@ final class RuleBugs {
                         "standing.Standings", woven("withdraw", Advices.NotDone.class)),
                 mutant("takes-lunch-for-an-answer", "a pause for another reason lets a region go on without evidence",
                         "rollout.Findings",
-                        within("pause", Rollout.class.getName(), "state", planted("notPaused", Rollout.class))),
+                        builder -> within("pause", Rollout.class.getName(), "state",
+                                planted("notPaused", Rollout.class))
+                                .apply(instead("pause", RULES + "rollback.Lifecycle", "pause",
+                                        planted("pauseOnce", PendingEvents.class, RolloutId.class, Cause.class))
+                                        .apply(builder))),
                 mutant("reaches-beyond-its-limits", "a limited token changes what others serve", "cluster.Reach",
                         woven("of", Advices.Empty.class)),
                 mutant("moves-stable-users", "the end of a canary moves the others to an older version",

@@ -51,8 +51,9 @@ public final class MovesAsDrawn implements Promise {
         moment.each(Event.RolloutRequested.class, e -> states.put(e.rollout(), e.state()));
         moment.each(Event.RolloutMoved.class, e -> {
             Rollout.State was = states.put(e.rollout(), e.state());
-            // these three may get a new cause
-            boolean stays = was == e.state() && List.of(PAUSED, ROLLING_BACK, ROLLED_BACK).contains(was);
+            // these may get a new cause
+            boolean stays = was == e.state()
+                    && List.of(PAUSED, ROLLING_BACK, ROLLED_BACK, Rollout.State.ESCALATED).contains(was);
             if (was != null && !stays && !before(e.state()).contains(was)) {
                 wrong.accept("a rollout went from " + was + " to " + e.state());
             }

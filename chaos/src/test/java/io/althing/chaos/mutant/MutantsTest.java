@@ -69,9 +69,9 @@ class MutantsTest {
     }
 
     @Test
-    void the_page_lists_every_bug() throws IOException {
+    void the_page_has_a_seed_for_every_bug() throws IOException {
         HuntTable page = page();
-        assertThat(Mutants.all().stream().filter(bug -> !page.lists(bug)).map(Mutant::name)).isEmpty();
+        assertThat(Mutants.all().stream().filter(bug -> !page.caught(bug)).map(Mutant::name)).isEmpty();
     }
 
     private static HuntTable page() throws IOException {
@@ -88,7 +88,6 @@ class MutantsTest {
     void a_planted_bug_is_caught_in_a_life_that_is_well_without_it(String name) throws IOException {
         Mutant bug = named(name);
         assumeThat(bug.missing()).as("what this machine lacks").isEmpty();
-        assumeThat(page().caught(bug)).as("docs/develop/mutants.md has a seed for %s", name).isTrue();
         long seed = page().seed(bug);
         Hunt hunt = Hunt.of(bug, true, seed, LIVES, NO_HURRY);
         assertThat(hunt.caught()).as(name).isPresent();

@@ -370,7 +370,7 @@ public final class RolloutCommands {
     }
 
     @Command(description = "End a rollout and return to the previous version; a region without one serves nothing."
-            + " One that is rolling back no longer escalates.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            + " A rollback that is under way stands, and can still escalate.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
                     Withdrawal.EXIT_KEPT, Withdrawal.EXIT_UNCONFIRMED})
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)

@@ -30,6 +30,7 @@ public enum RollbackRefusal implements Refusal {
             + " {0} {1} --despite-quarantine --reason TEXT"),
     GOAL_NOT_READY("too few regions have the files of {0} {1}, so it cannot be served. Without --to each region returns to the"
             + " newest version that it served and that never failed"),
+    GOAL_HAS_OTHER_CALLERS("{0} {1} has other inputs or outputs than {2}, whose callers could not use it. To serve it all the same, stop the model and roll it out"),
     GOAL_UNTRIED("a rollback goes to a version that has served well, and {1} has in no region. To give it to all users at once:"
             + " althing rollout start {0} {1} --urgent --reason TEXT"),
     ABORT_TOO_LATE("rollout {0} has ended: it is {1}{2}{3}{4}"),

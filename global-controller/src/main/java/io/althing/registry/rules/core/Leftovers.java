@@ -4,11 +4,13 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Leftover;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +57,7 @@ public final class Leftovers {
     }
 
     public static void confirmed(Draft draft, ModelName model, Region region) {
-        change(draft, model, region, was -> was.withUnconfirmed(List.of()));
+        change(draft, model, region, was -> was.withUnconfirmed(List.of()).withOwed(List.of()));
     }
 
     /** The version was stopped in the regions; those whose stable version it is keep it until their target changes. */
@@ -69,6 +71,27 @@ public final class Leftovers {
     /** A rollout that brings the version to the region again is a new decision about it. */
     public static void rolledOut(Draft draft, ModelName model, VersionId version, Region region) {
         change(draft, model, region, was -> was.withKept(was.kept().filter(v -> !v.equals(version))));
+    }
+
+    /** The rollouts that wait for the region to confirm a rollback for harm. Only a confirmation or an escalation ends that. */
+    public static List<RolloutId> owed(RegistryState state, ModelName model, Region region) {
+        return of(state, model, region).owed().orElse(List.of());
+    }
+
+    /** The region is to leave the rollout's version for harm. It owes nothing if it has confirmed a target without it. */
+    public static void owes(Draft draft, Rollout rollout, Region region) {
+        List<RolloutId> owed = Stream.concat(owed(draft, rollout.model(), region).stream(), Stream.of(rollout.id()))
+                .distinct().toList();
+        Targets.of(draft, rollout.model(), region)
+                .filter(target -> target.names(rollout.version()) || !target.confirmed())
+                .ifPresent(_ -> change(draft, rollout.model(), region, was -> was.withOwed(owed)));
+    }
+
+    /** People have been called. They are called again only for a later rollback. */
+    public static void escalated(Draft draft, Rollout rollout) {
+        Targets.all(draft, rollout.model())
+                .forEach(target -> change(draft, rollout.model(), target.region(), was -> was.withOwed(
+                        was.owed().stream().flatMap(List::stream).filter(id -> !id.equals(rollout.id())).toList())));
     }
 
     public static void emptied(Draft draft, ModelName model, Region region) {

@@ -1,6 +1,7 @@
 package io.althing.registry.rules.core;
 
 import io.althing.registry.Cause;
+import io.althing.registry.Index;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -176,10 +177,14 @@ public final class Rollouts {
                 || state.get(Table.JOURNAL_MARKS, Table.key(part.region(), part.rollout())).isPresent();
     }
 
-    /** The version's rollout that answers for it in the region: the model's latest, or else the one by which it became a rollback target there. */
-    public static Optional<RolloutId> brought(RegistryState state, ModelName model, VersionId version, Region region) {
-        return latest(state, model).filter(rollout -> rollout.version().equals(version)).map(Rollout::id)
-                .or(() -> state.get(Table.SERVED, Table.key(model, region, version)).flatMap(Served::broughtBy));
+    /** The version's rollout that answers for it in the region: the model's latest, the one by which it became a rollback target there, or its newest. */
+    public static Optional<Rollout> brought(RegistryState state, ModelName model, VersionId version, Region region) {
+        Predicate<Rollout> own = rollout -> rollout.version().equals(version);
+        return latest(state, model).filter(own)
+                .or(() -> state.get(Table.SERVED, Table.key(model, region, version)).flatMap(Served::broughtBy)
+                        .flatMap(id -> of(state, id)))
+                .or(() -> Index.rollouts(state, model).filter(own.and(rollout -> !runs(rollout)))
+                        .max(Comparator.comparingLong(Rollout::revision)));
     }
 
     public static Optional<Rollout> of(RegistryState state, RolloutId id) {

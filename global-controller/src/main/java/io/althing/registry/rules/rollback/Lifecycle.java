@@ -69,9 +69,12 @@ public final class Lifecycle {
         return moved(rollout, State.MONITORING, new Cause.ProbationFailed(rollout.version(), region));
     }
 
-    /** People are called. That the rollout once succeeded tells them nothing. */
+    /** People are called. That the rollout once succeeded, or why they were called before, tells them nothing. */
     static Event escalate(Rollout rollout, Cause cause) {
-        return moved(rollout, State.ESCALATED, rollout.state() == State.SUCCEEDED ? cause : cause.and(rollout.cause()));
+        return moved(rollout, State.ESCALATED,
+                rollout.state() == State.SUCCEEDED || rollout.state() == State.ESCALATED
+                        ? cause
+                        : cause.and(rollout.cause()));
     }
 
     /** It waits no longer for regions that have not confirmed its version, and succeeds if another has. */

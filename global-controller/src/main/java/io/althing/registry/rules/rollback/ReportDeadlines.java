@@ -4,7 +4,6 @@ import io.althing.registry.ActiveRollout;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
 import io.althing.registry.Deadline;
-import io.althing.registry.LastRollback;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -16,6 +15,7 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.core.Deadlines;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Draft;
+import io.althing.registry.rules.core.Leftovers;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
@@ -24,7 +24,6 @@ import io.althing.registry.rules.gate.Silence;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.standing.RollbackTarget;
-import io.althing.registry.rules.standing.Standings;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
@@ -57,7 +56,8 @@ public final class ReportDeadlines {
                     : unconfirmed(state, rollout);
             return List.of(Lifecycle.escalate(rollout, unconfirmed.isEmpty()
                     ? new Cause.RecoveryUnreported(late(state, rollout, silent))
-                    : new Cause.RollbackUnconfirmed(late(state, rollout, unconfirmed), rollout.version())));
+                    : new Cause.RollbackUnconfirmed(late(state, rollout, unconfirmed),
+                            lingering(state, rollout, unconfirmed))));
         }
         boolean frozen = Rollouts.parts(state, rollout).stream()
                 .anyMatch(
@@ -91,6 +91,13 @@ public final class ReportDeadlines {
         return story.events();
     }
 
+    /** What the regions may still serve. It is another version if the rollback of that one has ended this rollout before its first step. */
+    private static VersionId lingering(RegistryState state, Rollout rollout, List<Region> regions) {
+        List<VersionId> all = Targets.in(Targets.all(state, rollout.model()), regions).stream()
+                .flatMap(target -> Targets.lingering(state, target).stream()).toList();
+        return all.isEmpty() || all.contains(rollout.version()) ? rollout.version() : all.getFirst();
+    }
+
     private static List<Cause.LateRegion> late(RegistryState state, Rollout rollout, List<Region> regions) {
         return regions.stream().map(region -> new Cause.LateRegion(region,
                 Targets.of(state, rollout.model(), region).flatMap(ServingTarget::fault))).toList();
@@ -107,38 +114,26 @@ public final class ReportDeadlines {
                     .concat(parts.stream().filter(RegionRollout::watching).map(RegionRollout::region),
                             unconfirmed(state, rollout).stream())
                     .distinct().toList();
-            case AWAITING_APPROVAL, PAUSED, ESCALATED -> List.of();
+            case ESCALATED -> unconfirmed(state, rollout);
+            case AWAITING_APPROVAL, PAUSED -> List.of();
         };
     }
 
     /** The regions that may still serve the rollout's version, though it did harm or people rolled it back there. */
     private static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
         return Targets.all(state, rollout.model()).stream()
-                .filter(target -> !target.confirmed() && Targets.lingering(state, target).contains(rollout.version()))
-                .map(ServingTarget::region)
-                .filter(region -> awaiting(state, rollout.model(), region).anyMatch(rollout.id()::equals))
-                .filter(region -> Standings.quarantined(state, rollout.model(), rollout.version())
-                        || Rollouts.part(state, rollout, region).filter(RegionRollout::watching).isPresent()
-                        || lastRolledBack(state, rollout.model(), region).equals(Optional.of(rollout.version())))
-                .toList();
-    }
-
-    private static Optional<VersionId> lastRolledBack(RegistryState state, ModelName model, Region region) {
-        return state.get(Table.LAST_ROLLBACKS, Table.key(model, region)).map(LastRollback::version);
+                .filter(target -> Leftovers.owed(state, rollout.model(), target.region()).contains(rollout.id())
+                        && Targets.lingering(state, target).contains(rollout.version()))
+                .map(ServingTarget::region).toList();
     }
 
     /** The rollouts that may wait for the region to confirm its target. */
-    static Stream<RolloutId> awaiting(RegistryState state, ModelName model, Region region) {
+    public static Stream<RolloutId> awaiting(RegistryState state, ModelName model, Region region) {
         return Stream.concat(state.get(Table.LATEST_ROLLOUTS, model.value()).map(ActiveRollout::rollout).stream(),
-                lastRolledBack(state, model, region).flatMap(version -> Rollouts.brought(state, model, version, region))
-                        .stream());
+                Leftovers.owed(state, model, region).stream());
     }
 
-    /** The region has reported. A rollout that has ended does not move for that, so its deadline ends here, and time may stand still again. */
-    public static void heard(Draft draft, ModelName model, Region region) {
-        awaiting(draft, model, region).toList().forEach(id -> heard(draft, id));
-    }
-
+    /** A region has reported. A rollout that has ended does not move for that, so its deadline ends here, and time may stand still again. */
     public static void heard(Draft draft, RolloutId id) {
         Deadlines.of(draft, Deadline.Kind.CONFIRMATION, id.value()).flatMap(_ -> Rollouts.of(draft, id))
                 .filter(rollout -> rollout.ended(draft) && silent(draft, rollout).isEmpty())

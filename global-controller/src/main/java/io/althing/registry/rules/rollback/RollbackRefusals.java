@@ -15,6 +15,7 @@ import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.core.Advice;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Targets;
+import io.althing.registry.rules.standing.RollbackTarget;
 import io.althing.registry.rules.standing.Standings;
 import io.althing.registry.rules.standing.WellServed;
 import io.althing.registry.values.ModelName;
@@ -41,7 +42,11 @@ final class RollbackRefusals {
                 .or(() -> Optional.of(DecisionContext.notNow("not-ready", RollbackRefusal.GOAL_NOT_READY, model, to))
                         .filter(_ -> !goal.get().ready()))
                 .or(() -> Optional.of(DecisionContext.invalid("to", to, RollbackRefusal.GOAL_UNTRIED, model, to))
-                        .filter(_ -> WellServed.regions(state, model, to).isEmpty()));
+                        .filter(_ -> WellServed.regions(state, model, to).isEmpty()))
+                .or(() -> Optional
+                        .of(DecisionContext.invalid("to", to, RollbackRefusal.GOAL_HAS_OTHER_CALLERS, model, to,
+                                condemned))
+                        .filter(_ -> !RollbackTarget.shareCallers(state, model, to, condemned)));
     }
 
     /**
@@ -101,6 +106,7 @@ final class RollbackRefusals {
                 .sorted(Comparator.comparingLong(Served::lastIndex).reversed())
                 .map(Served::version).distinct()
                 .filter(version -> !version.equals(condemned) && Standings.sound(state, model, version))
+                .filter(version -> RollbackTarget.shareCallers(state, model, version, condemned))
                 .filter(version -> !WellServed.regions(state, model, version).isEmpty()).findFirst()
                 .<Cause>map(version -> Cause.Refused.of(RollbackRefusal.SERVED_WELL, version,
                         WellServed.regions(state, model, version),

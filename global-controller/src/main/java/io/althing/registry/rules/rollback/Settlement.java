@@ -117,7 +117,8 @@ public final class Settlement {
             case Event.ActualReported e -> ReportDeadlines.awaiting(state, e.model(), e.region());
             case Event.TargetChanged e -> ReportDeadlines.awaiting(state, e.model(), e.region());
             case Event.ModelRolledBack e -> e.regions().stream()
-                    .flatMap(region -> Rollouts.brought(state, e.model(), e.version(), region).stream());
+                    .flatMap(region -> Rollouts.brought(state, e.model(), e.version(), region).stream())
+                    .map(Rollout::id);
             default -> Stream.empty();
         };
     }

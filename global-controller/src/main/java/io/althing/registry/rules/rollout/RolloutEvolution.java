@@ -75,6 +75,8 @@ public final class RolloutEvolution {
                         r -> draft.put(Table.LATEST_ROLLOUTS, r.model().value(), new ActiveRollout(r.model(), r.id())));
         draft.update(Table.ROLLOUTS, event.rollout().value(), r -> r.in(event.state(), event.cause(), at.index()));
         Deadlines.end(draft, Deadline.Kind.CONFIRMATION, event.rollout().value());
+        Rollouts.of(draft, event.rollout()).filter(_ -> event.state() == Rollout.State.ESCALATED)
+                .ifPresent(r -> Leftovers.escalated(draft, r));
         if (event.state().active()) {
             Rollouts.of(draft, event.rollout()).filter(
                     r -> draft.get(Table.ACTIVE_ROLLOUTS, r.model().value())
@@ -146,6 +148,11 @@ public final class RolloutEvolution {
         draft.put(Table.TARGETS, key,
                 before.aimed(e.stable(), e.canary(), at.index()).with(Additions.after(draft, before, e)));
         Leftovers.targetChanged(draft, before, e);
+        // a verdict or a vote is about the latest rollout, and may reach regions outside it
+        Rollouts.latest(draft, e.model()).filter(r -> before.names(r.version()))
+                .filter(_ -> e.cause().main() instanceof Cause.AnalysisFailed
+                        || e.cause().main() instanceof Cause.Voted)
+                .ifPresent(r -> Leftovers.owes(draft, r, e.region()));
         e.stable().ifPresent(_ -> Rollouts.latest(draft, e.model())
                 .flatMap(r -> Rollouts.part(draft, r, e.region()))
                 .filter(p -> (p.open() || p.compares()) && !p.previous().equals(e.stable()))
@@ -166,9 +173,10 @@ public final class RolloutEvolution {
 
     public static void actual(Draft draft, Event.ActualReported e, Applied at) {
         draft.update(Table.TARGETS, Table.key(e.model(), e.region()), t -> t.reported(e.actual()));
+        List<RolloutId> awaiting = ReportDeadlines.awaiting(draft, e.model(), e.region()).toList();
         Leftovers.confirmed(draft, e.model(), e.region());
         Probations.reported(draft, e, at);
-        ReportDeadlines.heard(draft, e.model(), e.region());
+        awaiting.forEach(rollout -> ReportDeadlines.heard(draft, rollout));
     }
 
     public static void back(Draft draft, Event.RegionRolledBack e, Applied at) {
@@ -195,6 +203,8 @@ public final class RolloutEvolution {
     public static void takenBack(Draft draft, Event.ModelRolledBack e, Applied at) {
         e.regions().forEach(region -> draft.put(Table.LAST_ROLLBACKS, Table.key(e.model(), region),
                 new LastRollback(e.model(), region, e.version(), at.time(), at.index())));
+        e.regions().forEach(region -> Rollouts.brought(draft, e.model(), e.version(), region)
+                .ifPresent(rollout -> Leftovers.owes(draft, rollout, region)));
     }
 
     public static void rollbackVote(Draft draft, Event.RollbackVoteOpened e, Applied at) {

@@ -60,7 +60,7 @@ public final class RollbackTarget {
     }
 
     /** Versions from before and after a stop may have other inputs and outputs. */
-    private static boolean shareCallers(RegistryState state, ModelName model, VersionId one, VersionId other) {
+    public static boolean shareCallers(RegistryState state, ModelName model, VersionId one, VersionId other) {
         List<IoSchema> both = Stream.of(one, other)
                 .flatMap(v -> state.get(Table.VERSIONS, Table.key(model, v)).stream())
                 .map(ModelVersion::ioSchema).distinct().toList();
