@@ -9,7 +9,7 @@ port=${1:-7760}
 dir=$(mktemp -d)
 machine=$dir/town/machines/eu-1
 declare -A gateway=([a]=$((port + 2)) [b]=$((port + 4)) [c]=$((port + 6))) scheme=([a]=http [b]=http [c]=https) agent
-export ALTHING_TARGET=$dir/town/endpoints.json
+export ALTHING_TARGET=$dir/town/endpoints.json ALTHING_JVM_OPTS=${ALTHING_JVM_OPTS:--XX:TieredStopAtLevel=1}
 
 finish() {
   local code=$?

@@ -53,8 +53,11 @@ follow() { local commands && commands=$(cat) && (cd "${1:-$dir}" && bash -eo pip
 
 source chaos/stacks/programs.sh
 
+# serve node|agent CONFIG, in the background. In so short a life the optimizing compiler only costs, unless times are measured.
+[[ ${3:-} == rollbacks ]] || brief=-XX:TieredStopAtLevel=1
+serve() { ALTHING_JVM_OPTS="${brief:-} ${ALTHING_JVM_OPTS:-}" exec althing "$1" --config "$2"; }
 start_agent() {
-  althing agent --config "$machine/agent.json" >>"$dir/agent.log" 2>&1 &
+  serve agent "$machine/agent.json" >>"$dir/agent.log" 2>&1 &
   agent=$!
 }
 
@@ -65,7 +68,7 @@ start_region() {
   sed -i.all 's/0\.0\.0\.0/127.0.0.1/' "$machine/node.json" "$machine/agent.json"
   cat >"$machine/policy.yaml"
   [[ -z ${1:-} ]] || echo "{apiVersion: althing.io/v1, kind: GlobalPolicy, spec: {waves: [[eu-west]], $1}}" >"$dir/town/global.yaml"
-  althing node --config "$machine/node.json" >"$dir/node.log" 2>&1 &
+  serve node "$machine/node.json" >"$dir/node.log" 2>&1 &
   start_agent
   soon status .link.up >/dev/null
   althing policy propose "$dir/town/global.yaml" >/dev/null

@@ -17,11 +17,11 @@ policy() {
   printf '  rollback: {recovery: {window: 1s}}\n  partition: {after: 10m}\n'
 }
 errors='{name: error_rate, kind: rate, bad: increase}'
-models=(rank) rest=0.005
+models=(rank) rest=0.01
 case $run in
   '') start_region < <(policy '{setWeight: 25}, {pause: {duration: 2s}}, {setWeight: 50}, {pause: {duration: 2s}}' \
     "interval: 500ms, minSampleSize: 50, metrics: [$errors, {name: accuracy, kind: rate, bad: decrease, labelWindow: 1s, promoteWithin: {absolute: 0.3}}]") ;;
-  rollbacks) models=(rank rank-{b..d})
+  rollbacks) models=(rank rank-{b..d}) rest=0.005
     start_region < <(policy '{setWeight: 50}, {pause: {duration: 1h}}' "interval: 200ms, minSampleSize: 50, metrics: [$errors]") ;;
   weights) models=(rank rank-{b..k}) rest=0.04
     start_region 'maxConcurrentRollouts: 11' < <(policy "$(LC_ALL=C seq -s, -f '{setWeight: %g}' 30 0.4 69.3)" \
@@ -32,7 +32,7 @@ case $run in
 esac
 
 python3 "$traffic" serve $((first + 3)) >"$dir/servers.log" 2>&1 &
-from_guide "$kind" 1 "$machine" $first 1 | sed "s,proxy-1.sock,&\, $machine/proxy-2.sock," | add_entries "$machine"
+from_guide "$kind" 1 "$machine" $first 1 | sed "s,proxy-1.sock\",&\, \"$machine/proxy-2.sock\"," | add_entries "$machine"
 holds "the running agent takes the guide's entry" soon listens $first
 for model in "${models[@]}"; do
   for version in v1 v2 v4; do backend "$machine" "$model" $version "${server[good]}"; done
@@ -103,7 +103,7 @@ esac
 holds "the split is seen in traffic, and users are sticky" soon split '.state == "seen" and .sticky'
 begin v2 good >/dev/null
 holds "the good v2 is rolled out" ends rank v2 succeeded
-begin v3 wrong >/dev/null
+begin_many rank v3 wrong >/dev/null
 holds "v3, which only its users' labels show to be worse, is rolled back" ends rank v3 rolled-back
 holds "the reason names accuracy" grep 'v3 of model rank is rolled back.*accuracy' "$dir/agent.log"
 holds "proxy 1 is killed and started again" restart_proxy 1
@@ -125,7 +125,7 @@ else
   deaf='s,rds: .*,route_config: {validate_clusters: false\, virtual_hosts: [{name: own\, domains: ["*"]\, routes: [{match: {prefix: /}\, route: {cluster: rank/v2}}]}]},'
 fi
 restart_proxy 2 "$deaf"
-begin v4 good >/dev/null
+begin_many rank v4 good >/dev/null
 holds "the agent sees that proxy 2 ignores the weights" soon split '.state == "accepted" and (.awaited | test("did not follow"))'
 # three times the step's pause, and twice its users
 holds "and passes no step" soon status '.serving[0].canary as $v4 | any(.analyses[]; .rollout == $v4.rollout and .step == 0 and .check > 12 and .stepCanary > 100)'

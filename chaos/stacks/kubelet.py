@@ -1,6 +1,6 @@
 """Plays scheduler, kubelet and kube-proxy for the pods that Althing's workloads get. Usage: kubelet.py API TOKEN AUTHORITY
 
-Each pod gets network and mount namespaces of its own. Its init containers run as they are written, with BusyBox's programs and curl.
+Each pod gets network and mount namespaces of its own. Its init containers run as they are written, with BusyBox's programs and curl, until they succeed.
 In place of its image runs pod_server.py. Run this in a network namespace whose bridge `pods` has 10.244.0.1/24.
 """
 
@@ -60,7 +60,8 @@ def start(pod: Any, path: str) -> Running:
     lines += ["mount -t tmpfs none /mnt", "mkdir /mnt/models /mnt/bin", "busybox --install -s /mnt/bin", 'ln -s "$(command -v curl)" /mnt/bin']
     for first in pod["spec"].get("initContainers", []):
         env = [f"{one['name']}={one['value']}" for one in first["env"]]
-        lines.append(shlex.join(["env", "-i", "-C", first["workingDir"], "PATH=/mnt/bin", *env, *first["command"]]))
+        command = shlex.join(["env", "-i", "-C", first["workingDir"], "PATH=/mnt/bin", *env, *first["command"]])
+        lines.append(f"until {command}; do sleep 1; done")
     port = str(container["ports"][0]["containerPort"])
     lines.append(shlex.join(["exec", sys.executable, str(Path(__file__).with_name("pod_server.py")), f":{port}"]))
     process = subprocess.Popen(["unshare", "--net", "--mount", "sh", "-ec", "\n".join(lines)], stdin=subprocess.PIPE, stdout=subprocess.PIPE)

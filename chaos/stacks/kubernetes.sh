@@ -17,7 +17,7 @@ named() { echo "rank-${1/./-}-$(printf %s "$1" | sha256sum | cut -c 1-8)"; }
 object() { kubectl get "$1" -o json | jq -en "input | $2"; }
 routed() { object httproute/rank "[.spec.rules[0].backendRefs[] | \"\(.name)=\(.weight)\"] | join(\" \") == \"$1\""; }
 workloads() { object deployments,services "[.items[].metadata | select(.labels[\"althing.io/model\"] == \"rank\") | .name] | unique == $1"; }
-only_here() { api rollouts -H "Idempotency-Key: $1-$2" -d "{\"model\": \"$1\", \"version\": \"$2\", \"regions\": [\"us-east\"]}" | jq -er .id; }
+only_here() { api rollouts -H "Idempotency-Key: $1-$2-$SECONDS" -d "{\"model\": \"$1\", \"version\": \"$2\", \"regions\": [\"us-east\"]}" | jq -er .id; }
 
 tensor='"datatype": "FP32", "shape": [1]'
 echo "{\"inputs\": [{\"name\": \"x\", $tensor}], \"outputs\": [{\"name\": \"y\", $tensor}]}" >"$dir/schema.json"
@@ -72,7 +72,7 @@ kind: RegionPolicy
 metadata: {region: $region}
 spec: {selector: {models: [direct, scores, served]}, strategy: {allAtOnce: {}}, gates: {approvals: {count: 0}}}
 POLICY
-  althing node --config "$one/node.json" >"$dir/node-$region.log" 2>&1 &
+  serve node "$one/node.json" >"$dir/node-$region.log" 2>&1 &
 done
 start_controllers
 holds "the API server runs, and Traefik has taken the Gateway" soon object gateway/public 'any(.status.conditions[]; .type == "Programmed" and .status == "True")'
@@ -101,13 +101,13 @@ configure '.backends[0].kubernetes as $own | .backends += [
   {models: ["direct"], kubernetes: ($own | del(.route))},
   {models: ["scores"], kubernetes: ($own | .route = "GRPCRoute/$model")},
   {models: ["served"], kubernetes: ($own | .route = "InferenceService" | .template = "kserve.json" | .files = "http://us-1-files:7705")}]'
-env -u KUBECONFIG KUBERNETES_SERVICE_HOST=$host KUBERNETES_SERVICE_PORT=6443 althing agent --config "$machine/agent.json" >"$dir/agent-us-east.log" 2>&1 &
+(unset KUBECONFIG && export KUBERNETES_SERVICE_HOST=$host KUBERNETES_SERVICE_PORT=6443 && serve agent "$machine/agent.json") >"$dir/agent-us-east.log" 2>&1 &
 
 # beside KIND MACHINE FIRST: starts that machine's agent, for a proxy at port FIRST + 1. The servers never fail. Envoy has a token and TLS.
 beside() {
-  from_guide "$1" 1 "$2" "$3" 1 | sed 's/\$reference/"127.0.$version:8011", token: envoy.token, certificate: agent.pem, key: agent.key/' | add_entries "$2"
+  from_guide "$1" 1 "$2" "$3" 1 | sed 's/"\$reference"/"127.0.$version:8011", token: envoy.token, certificate: agent.pem, key: agent.key/' | add_entries "$2"
   for number in 1 2 3; do backend "$2" rank $number.0 127.0.$number.0:8011; done
-  althing agent --config "$2/agent.json" >"$dir/agent-$1.log" 2>&1 &
+  serve agent "$2/agent.json" >"$dir/agent-$1.log" 2>&1 &
 }
 for number in 1 2 3; do python3 chaos/stacks/pod_server.py 127.0.$number.0:8011 <(echo "{\"number\": $number, \"harm\": \"\"}") 2>>"$dir/servers.log" & done
 europe=$dir/town/machines/eu-1 asia=$dir/town/machines/ap-1
@@ -131,9 +131,9 @@ train 1
 holds "the guide's commands roll 1.0 out" follow < <(block kubernetes 5)
 holds "it runs in two pods, which fetched its files over TLS, and has the route" soon routed "$(named 1.0)=10000"
 ends rank 1.0 succeeded
-for model in direct scores served; do api models -H "Idempotency-Key: $model" -d "{\"model\": \"$model\"}" >/dev/null && register $model 1; done
-only_here direct 1 >/dev/null
-only_here scores 1 >/dev/null
+for model in direct scores served; do soon api models -H "Idempotency-Key: $model" -d "{\"model\": \"$model\"}" >/dev/null && soon register $model 1; done
+soon only_here direct 1 >/dev/null
+soon only_here scores 1 >/dev/null
 proxies=(8000 8101 8201)
 for one in "${proxies[@]}"; do soon curl -fsS -o /dev/null "127.0.0.1:$one/v2/models/rank/ready"; done
 python3 chaos/stacks/users.py "${proxies[@]}" >"$dir/answers.log" &
@@ -143,7 +143,7 @@ latest() { (($(tail -n 300 "$dir/answers.log" | awk -v version="$1" '$3 == versi
 begin 2 >/dev/null
 holds "2.0 gets 30 %" soon routed "$(named 1.0)=7000 $(named 2.0)=3000"
 during=$(sync_route argocd-controller)
-good=$(shows 'rollouts?model=rank' '.items[] | select(.version == "2.0") | .id' | jq -r .)
+good=$(soon shows 'rollouts?model=rank' '.items[] | select(.version == "2.0") | .id' | jq -r .)
 holds "it passes its step in all regions" soon shows "rollouts/$good" '[.parts[] | select(.passed >= .step and .step >= 0)] | length == 3'
 althing rollout promote "$good" >/dev/null
 holds "the good 2.0 is promoted" ends rank 2.0 succeeded
@@ -177,8 +177,8 @@ holds "Traefik accepts the weights of a GRPCRoute" soon object grpcroute/scores 
   '.spec.rules[0].backendRefs[0].name == "scores-1" and (.metadata.generation as $now | .status.parents[0].conditions | all(.status == "True" and .observedGeneration == $now))'
 # Last, since this definition keeps the API server busy.
 soon eval 'kubectl create --validate=false -f "$cache"/definitions/serving.*; kubectl get inferenceservices' >/dev/null
-register served 2
-for version in 1 2; do only_here served $version >/dev/null && soon as_kserve $version; done
+soon register served 2
+for version in 1 2; do soon only_here served $version >/dev/null && soon as_kserve $version; done
 holds "KServe's definition takes a canary and its promotion; no KServe runs" soon object inferenceservice/served \
   '.spec | .predictor.name == "v-2" and .canary[0].predictor.name == "v-1"'
 holds "3.0's workload is removed, and the rollback target 1.0 stays" soon workloads "[\"rank\", \"$(named 1.0)\", \"$(named 2.0)\"]"

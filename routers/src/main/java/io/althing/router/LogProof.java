@@ -118,10 +118,10 @@ public final class LogProof {
         routed.accept(hashed);
     }
 
-    /** Takes in a line of the log. One of a model that nobody steers here is left out. */
+    /** Takes in a line of the log. One that is no inference, or of a model that nobody steers here, is left out. */
     public synchronized void take(LoggedRequest request) {
         Model model = models.get(request.model());
-        if (model == null) {
+        if (model == null || !request.infers()) {
             return;
         }
         long now = nanoClock.getAsLong();
@@ -137,7 +137,7 @@ public final class LogProof {
         } else if (split.flatMap(ActualWeights::stable).isPresent()) {
             ArmKey key = meant(split.get(), request);
             String expected = upstream.apply(key.model(), key.version());
-            boolean right = expected.equals(request.upstream());
+            boolean right = expected.equals(request.upstream()) || reachedNoVersion(split.get(), request);
             if (current) {
                 model.count(!right, now);
                 if (right) {
@@ -150,11 +150,19 @@ public final class LogProof {
         }
     }
 
+    /** As where a reload has lost a version's backend. That is a failure of the version that was meant. */
+    private boolean reachedNoVersion(ActualWeights split, LoggedRequest request) {
+        return request.failed()
+                && Stream.concat(split.stable().stream(), split.canary().map(CanaryShare::version).stream())
+                        .noneMatch(version -> upstream.apply(split.model(), version).equals(request.upstream()));
+    }
+
     /** Without a user the proxy draws. */
     private ArmKey meant(ActualWeights split, LoggedRequest request) {
         Optional<CanaryShare> canary = split.canary()
                 .filter(share -> request.unit().map(unit -> Bucketing.bucket(share.salt(), unit) < share.live())
-                        .orElseGet(() -> upstream.apply(split.model(), share.version()).equals(request.upstream())));
+                        .orElseGet(() -> upstream.apply(split.model(), share.version()).equals(request.upstream())
+                                || reachedNoVersion(split, request)));
         return new ArmKey(split.model(), canary.map(CanaryShare::version).or(split::stable).orElseThrow(),
                 split.canary().map(CanaryShare::rollout), Optional.of(canary.isPresent() ? Arm.CANARY : Arm.STABLE));
     }

@@ -10,8 +10,14 @@ import java.util.Optional;
  * @param status 0 or less without an answer
  * @param brokeOff whether either side left, or time ran out, before the answer was whole
  */
-public record LoggedRequest(String model, String tag, String upstream, int status, boolean brokeOff, long millis,
+public record LoggedRequest(String method, String model, String tag, String upstream, int status, boolean brokeOff,
+        long millis,
         Optional<String> unit, Optional<String> requestId, Optional<String> prediction) {
+    /** Probes and questions for metadata say nothing of a version's answers. */
+    boolean infers() {
+        return method.equals("POST");
+    }
+
     /** No other version is asked, so a refusal may be the version's fault. Callers' mistakes come to both versions alike. */
     boolean failed() {
         return brokeOff || status < 100 || status >= 400;

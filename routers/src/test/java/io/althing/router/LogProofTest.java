@@ -23,6 +23,7 @@ class LogProofTest {
 
     private final List<RequestOutcome> counted = new ArrayList<>();
     private long now;
+    private String method = "POST";
     private final LogProof proof = new LogProof(Bucketing.Hash.XXH64, (_, version) -> version.value(), _ -> {},
             (_, request) -> counted.add(request), () -> now);
 
@@ -35,7 +36,8 @@ class LogProofTest {
         for (int user = 0; user < count; user++) {
             int place = Bucketing.bucket(Bucketing.Hash.XXH64.salted(QUARTER).salt(), "user-" + user);
             proof.take(
-                    new LoggedRequest("digits", tag, version.apply(place), 200, false, 3, Optional.of("user-" + user),
+                    new LoggedRequest(method, "digits", tag, version.apply(place),
+                            version.apply(place).equals("none") ? 503 : 200, false, 3, Optional.of("user-" + user),
                             Optional.empty(), Optional.empty()));
         }
     }
@@ -49,6 +51,27 @@ class LogProofTest {
 
         assertThat(proof.progress(DIGITS).stage()).isEqualTo(Stage.SEEN);
         assertThat(counted).hasSize(100).allMatch(RequestOutcome::counts);
+    }
+
+    @Test
+    void probes_are_no_users_and_prove_no_split() {
+        split("a", Optional.of(QUARTER));
+        method = "GET";
+
+        users("a", 100, place -> place < 2_500 ? "v2" : "v1");
+
+        assertThat(proof.progress(DIGITS).stage()).isEqualTo(Stage.ACCEPTED);
+        assertThat(counted).isEmpty();
+    }
+
+    @Test
+    void the_users_of_a_canary_whose_backend_is_gone_count_as_its_failures() {
+        split("a", Optional.of(QUARTER));
+
+        users("a", 100, place -> place < 2_500 ? "none" : "v1");
+
+        assertThat(counted).allMatch(RequestOutcome::counts).anyMatch(RequestOutcome::failed)
+                .allMatch(request -> request.failed() == request.servedBy().isEmpty());
     }
 
     @Test

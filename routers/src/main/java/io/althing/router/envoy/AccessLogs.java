@@ -12,7 +12,7 @@ import java.util.Optional;
 final class AccessLogs {
     /** The fields resource_logs, scope_logs, log_records, body and string_value. */
     private static final List<Integer> TO_BODIES = List.of(1, 2, 2, 5, 1);
-    private static final int FIELDS = 8;
+    private static final int FIELDS = 9;
 
     private AccessLogs() {}
 
@@ -39,7 +39,7 @@ final class AccessLogs {
         if (field.length != FIELDS) {
             throw new IllegalArgumentException("a record's body has " + field.length + " lines, not " + FIELDS);
         }
-        return new LoggedRequest(field[1].split("/", 2)[0], field[0], field[1], (int) number(field[2]),
+        return new LoggedRequest(field[8], field[1].split("/", 2)[0], field[0], field[1], (int) number(field[2]),
                 !field[3].equals("-"), number(field[4]), given(field[5]), given(field[6]), given(field[7]));
     }
 

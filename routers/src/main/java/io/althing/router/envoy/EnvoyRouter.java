@@ -160,6 +160,16 @@ final class EnvoyRouter extends ProxyRouter {
         routes.publish(Resources.routes(splits.values(), config), false);
     }
 
+    /** What was restored of a model that has moved to another router would stay as it is for ever. */
+    @Override
+    public void awaitOnly(Set<ModelName> models) {
+        exclusively(() -> {
+            if (splits.keySet().removeIf(model -> !models.contains(model) && !meant().containsKey(model))) {
+                routes.publish(Resources.routes(splits.values(), config), false);
+            }
+        });
+    }
+
     @Override
     protected Optional<ActualWeights> read(ModelName model) {
         return Optional.ofNullable(splits.get(model));

@@ -22,7 +22,7 @@ import java.util.zip.CRC32;
 final class Lines {
     private static final String NONE = "-";
     private static final int ENTRY_FIELDS = 7;
-    private static final int LOG_FIELDS = 9;
+    private static final int LOG_FIELDS = 10;
 
     private Lines() {}
 
@@ -68,9 +68,9 @@ final class Lines {
             throw new IllegalArgumentException("a line has " + all.size() + " fields, not " + LOG_FIELDS);
         }
         List<String> field = all.subList(all.size() - LOG_FIELDS, all.size());
-        return new LoggedRequest(field.get(0), field.get(1), field.get(2), Integer.parseInt(field.get(3)),
-                !field.get(4).equals("--"), Math.max(0, Integer.parseInt(field.get(5))), decoded(field.get(6)),
-                decoded(field.get(7)), decoded(field.get(8)));
+        return new LoggedRequest(field.get(0), field.get(1), field.get(2), field.get(3), Integer.parseInt(field.get(4)),
+                !field.get(5).equals("--"), Math.max(0, Integer.parseInt(field.get(6))), decoded(field.get(7)),
+                decoded(field.get(8)), decoded(field.get(9)));
     }
 
     private static Optional<String> decoded(String text) {

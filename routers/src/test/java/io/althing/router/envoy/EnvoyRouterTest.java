@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,17 @@ class EnvoyRouterTest extends TrafficRouterContract {
         restart();
 
         assertThat(routes(TOKEN).body()).contains("digits/v1").doesNotContain("digits/v2");
+    }
+
+    @Test
+    void a_restarted_router_drops_the_route_of_a_model_that_is_no_longer_its_own() throws Exception {
+        router().apply(stable(3, V1));
+        restart();
+
+        router().awaitOnly(Set.of(DIGITS));
+        assertThat(routes(TOKEN).body()).contains("digits/v1");
+        router().awaitOnly(Set.of());
+        assertThat(routes(TOKEN).body()).doesNotContain("digits");
     }
 
     @Test
