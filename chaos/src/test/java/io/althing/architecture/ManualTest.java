@@ -23,6 +23,8 @@ class ManualTest {
     private static final Pattern DATE = Pattern
             .compile("\\b\\d{1,2}(st|nd|rd|th)?\\s" + MONTH + "\\b|\\b" + MONTH + "\\s\\d+");
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final int MOST_WORDS = 60_000;
+    private static final int MOST_WORDS_OF_A_GUIDE = 1_200;
     private static final int MOST_WORDS_TO_A_FIRST_ROLLBACK = 3_000;
     /** What the messages and units of release 0.1.0 name. Its alerts name the chapters that {@code RELEASED_ALERTS} lists. */
     private static final List<String> RELEASED_LINKS = Stream
@@ -63,6 +65,21 @@ class ManualTest {
         Stream<String> runbooks = Stream.of(RELEASED_ALERTS.split("\\s"))
                 .map(alert -> "docs/MONITORING.md#althing" + alert);
         assertNone(Stream.concat(RELEASED_LINKS.stream(), runbooks).filter(link -> !exists(link)).toList());
+    }
+
+    @Test
+    void the_written_pages_stay_within_their_words() {
+        Stream<MarkdownPage> ofModules = Repository.sources("").stream()
+                .filter(file -> file.toString().endsWith(".md")).map(MarkdownPage::read);
+        assertThat(Stream.concat(PAGES.stream(), ofModules).mapToInt(MarkdownPage::words).sum())
+                .isLessThanOrEqualTo(MOST_WORDS);
+    }
+
+    @Test
+    void no_guide_is_long() {
+        assertNone(PAGES.stream().filter(page -> page.name().matches("docs/(start|guides|operate)/.*"))
+                .filter(page -> page.words() > MOST_WORDS_OF_A_GUIDE)
+                .map(page -> page.name() + ": " + page.words() + " words").toList());
     }
 
     @ParameterizedTest
