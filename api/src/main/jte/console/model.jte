@@ -49,7 +49,7 @@
 @if(!page.chart().wide().isEmpty())
 <section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure>
 <form autocomplete="off" class="search narrow" action="/console/served"><input type="hidden" name="model" value="${page.model().name().value()}">
-<label>Time (UTC) <input name="at" placeholder="14:27:40" required></label><button>What was served then</button></form>
+<label>Served at (UTC) <input name="at" placeholder="14:27:40" required></label><button>Look up</button></form>
 <details id="bands"><summary>The newest bands as a list</summary>
 <p class="note">A band has the version that most users got. A region's first band may have begun before the chart. For all times and shares: <code>althing model history ${page.entry().model().name().value()}</code></p>
 <ul>@for(var change : page.chart().changes())<li>@template.console.time(at = change.at()) ${change.region()}: ${change.version().map(Object::toString).orElse("no version")}</li>@endfor</ul></details></section>

@@ -206,12 +206,13 @@ let lastPage;
 
 const buttonIn = (page, {post, body}) => page?.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset;
 const offersOf = button => JSON.parse(button?.offers ?? '{}');
-// the version that the open dialog of an emergency rollback names
+// the version that the open dialog of an emergency rollback names, and the last one that it has named
 let meant;
+let lastMeant;
 
-// What a dialog that names `shown` is to say and offer by now. Once that version is gone, the one in its place may well be good.
-function outlook(button, shown) {
-  const offers = offersOf(button);
+// What the dialog is to say and offer by now. Once the version that it has named is gone, the one in its place may well be good.
+function outlook(button) {
+  const [offers, shown] = [offersOf(button), lastMeant];
   return shown && offers.means && offers.means !== shown && !offers.served.includes(shown)
     ? {what: `${shown} is not served any more. If another version does harm, press "Roll back" beside it.`, offers: {...offers, means: undefined, choose: true}}
     : {what: button?.what, offers};
@@ -223,7 +224,7 @@ async function renewPreview({post, body}, request) {
   const page = await pageNow(PATIENCE);
   if (!page?.querySelector('#ask') || sent !== request) return;
   lastPage = page;
-  const {what: now, offers} = outlook(buttonIn(page, {post, body}), meant);
+  const {what: now, offers} = outlook(buttonIn(page, {post, body}));
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
   if (offers.means && meant && offers.means !== meant) return;
@@ -245,7 +246,7 @@ function ask(button, reason = '') {
   pressed = button;
   pressedBy = document.querySelector('.who').textContent;
   sent = {};
-  lastPage = undefined;
+  lastPage = lastMeant = undefined;
   renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
@@ -299,6 +300,7 @@ function stopOffer(within) {
 // Where the node would not choose a version, each one that may be meant is a click away. So is the stop where there is no way back.
 function offerVersions({means, choose, quarantine, stop}) {
   meant = means;
+  lastMeant = means ?? lastMeant;
   dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(quarantine), ...choose ? servedButtons() : []]
     .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
   ...stop ? stopOffer(stop.length ? stop : undefined) : []);
@@ -418,7 +420,7 @@ async function unseenVersion({dataset}) {
   const page = await pageNow(shown ? 1000 : PATIENCE);
   const fresh = buttonIn(page, dataset);
   if (fresh && sent === request) lastPage = page;
-  const {what, offers} = outlook(fresh ?? buttonIn(lastPage, dataset) ?? dataset, shown);
+  const {what, offers} = outlook(fresh ?? buttonIn(lastPage, dataset) ?? dataset);
   request.offers = offers;
   if (offers.means) return offers.means === shown ? undefined : `By now this takes back ${offers.means}${shown ? `, not ${shown}` : ''}. ${what}`;
   if (shown) return fresh && !sent.unsettled ? `This has changed since you opened the dialog. ${what}` : undefined;

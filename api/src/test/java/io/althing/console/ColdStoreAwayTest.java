@@ -47,7 +47,7 @@ class ColdStoreAwayTest {
             Reply page = region.as(Town.OPERATOR).get("/console/models/digits");
             assertThat(page.status()).isEqualTo(200);
             assertThat(page.body()).containsSubsequence(">Emergency rollback<", "tile/entries/000 is not there",
-                    "<b>v1</b>", ">Roll back<", ">ap-south<");
+                    "<b>v1</b>", ">Roll back<", ">ap-south");
 
             away = false;
             assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).contains("What served where")

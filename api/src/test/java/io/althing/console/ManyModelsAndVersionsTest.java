@@ -58,7 +58,7 @@ class ManyModelsAndVersionsTest {
             region.propose(Town.OPERATOR, Town.version(new VersionId("nightly-" + i)));
         }
         assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).doesNotContain("<b>nightly-0</b>")
-                .containsSubsequence("<b>nightly-50</b>", "<b>nightly-1</b>", "<b>v1</b>", ">Roll back<", ">ap-south<");
+                .containsSubsequence("<b>nightly-50</b>", "<b>nightly-1</b>", "<b>v1</b>", ">Roll back<", ">ap-south");
     }
 
     @Test

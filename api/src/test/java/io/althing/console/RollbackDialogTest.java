@@ -101,11 +101,17 @@ class RollbackDialogTest extends RollbackDialogSetUp {
         assertThat(serves(Town.EU, Town.V1)).isTrue();
     }
 
-    @Test
-    void whoever_is_second_to_roll_a_version_back_is_offered_no_other() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whoever_is_second_to_roll_a_version_back_is_offered_no_other(boolean noticedBefore) throws Exception {
         v2FollowsV1AndV3FollowsV2();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         v3IsRolledBack();
+        if (noticedBefore) {
+            browser.value("document.querySelector('[data-post$=\"/rollback\"]').click()");
+            browser.await("ask.innerText.includes('not served any more')");
+            browser.type("#ask-words", "harm");
+        }
         confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText()).doesNotContain("v2 is taken back")
                 .containsPattern("v3 is (already rolled back|not served any more)")
