@@ -35,7 +35,7 @@ class FuzzerTest {
     private void breaksNoPromise(long commands) throws Exception {
         System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + commands);
         var fuzzer = new Fuzzer(seed, life -> !life.weeks() && !life.ofSegments());
-        fuzzer.run(commands, 2);
+        fuzzer.run(commands, 1);
         List<FuzzFinding> findings = fuzzer.findings().stream().limit(3).map(Fuzzer::shortened).toList();
         assertThat(findings).isEmpty();
         assertThat(fuzzer.commands()).isGreaterThanOrEqualTo(commands);
@@ -45,7 +45,7 @@ class FuzzerTest {
     @Tag("long")
     void a_segment_follows_its_model() throws Exception {
         var fuzzer = new Fuzzer(seed, FuzzRun::ofSegments);
-        fuzzer.run(COMMANDS / 3, 2);
+        fuzzer.run(COMMANDS / 3, 1);
 
         assertThat(fuzzer.findings()).isEmpty();
     }
@@ -55,7 +55,7 @@ class FuzzerTest {
     void weeks_of_several_regions_keep_what_the_pages_say() throws Exception {
         System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + COMMANDS);
         var fuzzer = new Fuzzer(seed, FuzzRun::weeks);
-        fuzzer.run(COMMANDS / 3, 2);
+        fuzzer.run(COMMANDS / 3, 1);
         assertThat(fuzzer.findings()).isEmpty();
     }
 
