@@ -142,7 +142,8 @@ final class Tampering {
             case Boolean yes -> !yes;
             case String text -> dice.chance(0.2) ? text + "\n" + text : dice.pick(TEXTS);
             case BigDecimal number -> dice.pick(DECIMALS);
-            case Instant time -> dice.pick(List.of(Instant.EPOCH, Instant.MAX, Instant.MIN, time.plusSeconds(1)));
+            case Instant time -> dice.pick(List.of(Instant.EPOCH, Instant.MAX, Instant.MIN,
+                    time.isAfter(Instant.MAX.minusSeconds(1)) ? time : time.plusSeconds(1)));
             case Enum<?> one -> dice.pick(List.of(one.getDeclaringClass().getEnumConstants()));
             case Blob bytes -> Blob.of(new byte[dice.pick(List.of(0, 1, 100_000))]);
             case Optional<?> maybe -> maybe.isPresent() && dice.chance(0.6)
