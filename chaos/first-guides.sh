@@ -61,8 +61,8 @@ rolled_back() {
 "$home/althing" up --base-port "$port" >up.log 2>&1 &
 up=$!
 if [[ -z ${LLM_URL:-} ]]; then
-  python3 "$home/chaos/stacks/chat_server.py" $((port + 30)) &
   export LLM_URL=http://127.0.0.1:$((port + 30))/v1 LLM_MODEL=stand-in LLM_KEY=key-of-the-stand-in
+  python3 "$home/chaos/stacks/chat_server.py" $((port + 30)) &
 fi
 until grep -qs 'Ctrl-C stops' up.log; do kill -0 $up; sleep 0.5; done
 follow start/onnx-model
