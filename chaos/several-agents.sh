@@ -127,7 +127,7 @@ holds "8 users sent 24 requests, and each label once: every agent counts 8" \
 open_doors 100000
 holds "the users pass the step: v3 has 50 %" soon all_say '.serving[0].canary.weightBasisPoints == 5000'
 close_doors
-leader=$(for name in a b c; do operations $name status; done | jq -er 'select(.role == "leader") | .name')
+leader=$(for name in a b c; do operations $name status; done | jq -ser '.[] | select(.role == "leader") | .name')
 balance "$(tr -d "$leader" <<<'a b c')"
 holds "SIGKILL to the leader, $leader" kill -KILL "${agent[$leader]}"
 touch "$dir/harm"
