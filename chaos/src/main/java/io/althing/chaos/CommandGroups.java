@@ -7,6 +7,7 @@ import io.althing.chaos.bench.BenchRollback;
 import io.althing.chaos.bench.BenchTransport;
 import io.althing.chaos.bench.GatewayBench;
 import io.althing.chaos.canary.BenchCanary;
+import io.althing.chaos.fleet.BenchFleet;
 import io.althing.chaos.fuzz.FuzzCommand;
 import io.althing.chaos.mutant.MutantsCommand;
 import io.althing.chaos.script.DrillCommands;
@@ -24,7 +25,7 @@ public final class CommandGroups {
 
     @Command(name = "bench", mixinStandardHelpOptions = true, description = "Measure the registry, the transport, failover, gateways, the audit log, how well canaries judge, and what users get by each rollout strategy.", subcommands = {
             AuditBenchCommand.class, GatewayBench.class, BenchCanary.class, BenchRegistry.class, BenchTransport.class,
-            BenchFailover.class, BenchRollback.class, BenchStrategies.class})
+            BenchFailover.class, BenchRollback.class, BenchFleet.class, BenchStrategies.class})
     public static final class Bench implements CommandGroup {}
 
     @Command(name = "drill", mixinStandardHelpOptions = true, description = "Break real nodes and networks on purpose, and check every promise; here, or on your own cluster.", subcommands = {

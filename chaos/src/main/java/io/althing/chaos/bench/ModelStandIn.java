@@ -6,7 +6,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 
 /** A model server that has every version already and answers each digit alike, so that a rollout need not start processes. */
-final class ModelStandIn implements AutoCloseable {
+public final class ModelStandIn implements AutoCloseable {
     private static final String ANSWER = """
             {"model_name":"digits","outputs":[{"name":"output","datatype":"FP32","shape":[1,10],"data":[1,0,0,0,0,0,0,0,0,0]}]}
             """;
@@ -15,7 +15,7 @@ final class ModelStandIn implements AutoCloseable {
     private final HttpServer server = vertx.createHttpServer().requestHandler(ModelStandIn::answer)
             .listen(0, "127.0.0.1").await();
 
-    URI address() {
+    public URI address() {
         return URI.create("http://127.0.0.1:" + server.actualPort());
     }
 

@@ -12,7 +12,7 @@ import java.util.Collection;
  * @param residentBytes their resident memory now; a page that several processes share counts in equal parts (PSS)
  * @see <a href="https://man7.org/linux/man-pages/man5/proc_pid_stat.5.html">proc_pid_stat(5)</a>
  */
-record ProcessUse(double cpuSeconds, long residentBytes) {
+public record ProcessUse(double cpuSeconds, long residentBytes) {
     /** The unit of {@code /proc/pid/stat} on Linux for every architecture Java runs on. */
     private static final double TICKS_PER_SECOND = 100;
     private static final int USER_TIME = 11;
@@ -20,7 +20,7 @@ record ProcessUse(double cpuSeconds, long residentBytes) {
     private static final int KIB = 1024;
 
     /** The sum over these processes. */
-    static ProcessUse of(Collection<Long> pids) throws IOException {
+    public static ProcessUse of(Collection<Long> pids) throws IOException {
         double cpu = 0;
         long resident = 0;
         for (long pid : pids) {
