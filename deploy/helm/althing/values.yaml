@@ -67,9 +67,9 @@ agent:
   # The Service RELEASE-agent is the gateway. The operations port has its own, RELEASE-operations, inside the Kubernetes cluster.
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}
-  # Each version that the agent runs is a process in its container, and may use `modelMemory` of agent.json (`cluster secrets` sets 1024 MiB).
-  # Keep the limit above their sum and the agent's own 1Gi, or one leaking model ends the whole pod.
-  # The default fits one model, which has three versions in a rollout: the stable one, the canary and the rollback target.
+  # ONNX models run in the agent's container. Above three quarters of the limit, idle versions are unloaded (`totalModelMemory` of agent.json).
+  # One process may use `modelMemory` (`cluster secrets` sets 1024 MiB). The default fits 500 small models with their rollback targets,
+  # or one large model, which has three versions in a rollout: the stable one, the canary and the rollback target.
   resources:
     requests: {cpu: 500m, memory: 4Gi}
     limits: {memory: 4Gi}

@@ -117,7 +117,7 @@ final class ActionExecutor {
 
     void act(AgentAction action, RegionView view, AgentTime now) {
         switch (action) {
-            case AgentAction.Install install -> installations.install(install, now);
+            case AgentAction.Install install -> installations.install(install, view, now);
             case AgentAction.Prepare prepare -> {
                 if (installations.prepare(prepare)) {
                     settled.add(prepare.id());

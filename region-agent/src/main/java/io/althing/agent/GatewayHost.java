@@ -22,6 +22,7 @@ import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.LoadingOrder;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.Registration;
+import io.althing.serving.runtime.Role;
 import io.althing.serving.runtime.WantedVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,12 @@ public final class GatewayHost {
     /** See {@link VersionHost#install}. */
     public void install(ModelVersion version, Registration registration, Runner runner)
             throws IOException, ModelLoadException {
+        install(version, registration, runner, Role.RESERVE);
+    }
+
+    /** The same for a version that is about to get that role. */
+    public void install(ModelVersion version, Registration registration, Runner runner, Role role)
+            throws IOException, ModelLoadException {
         var key = new Key(version.model(), version.version());
         Lock turn = turn(key);
         turn.lock();
@@ -81,7 +88,7 @@ public final class GatewayHost {
                 throw new IOException("other files under the same name still have users");
             }
             if (!loaded.containsKey(key)) {
-                fetchAndLoad(version, registration, runner);
+                fetchAndLoad(version, registration, runner, role);
             }
         } finally {
             turn.unlock();
@@ -101,7 +108,7 @@ public final class GatewayHost {
         try {
             Loaded now = loaded.get(key);
             if (now != null && !now.runner().equals(runner)) {
-                load(now.version(), registration, runner, now.directory());
+                load(now.version(), registration, runner, Role.RESERVE, now.directory());
                 loaded.put(key, new Loaded(now.version(), now.files(), runner, now.directory(), now.pins()));
             }
         } finally {
@@ -129,7 +136,7 @@ public final class GatewayHost {
         return turns.computeIfAbsent(key, _ -> new ReentrantLock());
     }
 
-    private void fetchAndLoad(ModelVersion version, Registration registration, Runner runner)
+    private void fetchAndLoad(ModelVersion version, Registration registration, Runner runner, Role role)
             throws IOException, ModelLoadException {
         var key = new Key(version.model(), version.version());
         SortedMap<String, Sha256> files = new TreeMap<>();
@@ -139,7 +146,7 @@ public final class GatewayHost {
         try {
             Path directory = cache.together(files);
             try {
-                load(version, registration, runner, directory);
+                load(version, registration, runner, role, directory);
             } catch (ModelLoadException | RuntimeException e) {
                 ArtifactCache.clear(directory);
                 throw e;
@@ -159,7 +166,7 @@ public final class GatewayHost {
                 .ifPresent(learned -> learn(key, learned));
     }
 
-    private void load(ModelVersion version, Registration registration, Runner runner, Path directory)
+    private void load(ModelVersion version, Registration registration, Runner runner, Role role, Path directory)
             throws ModelLoadException {
         var wanted = new WantedVersion(version.model(), version.version(),
                 modelAmong(version, runner).map(directory::resolve), ModelSchema.of(version.ioSchema()), registration);
@@ -167,7 +174,7 @@ public final class GatewayHost {
         try (var _ = order.next()) {
             LOG.info("loading version {} of model {}{}", version.version(), version.model(),
                     wanted.examples().isPresent() ? ", and comparing its examples" : "");
-            ready = runner.load(wanted);
+            ready = runner.load(wanted, role);
         }
         gateway.install(version.model(), version.version(), wanted.declared(), ready);
     }

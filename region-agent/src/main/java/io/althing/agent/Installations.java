@@ -10,6 +10,7 @@ import io.althing.agent.port.Inbox;
 import io.althing.agent.port.VersionHost;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.Texts;
 import io.althing.registry.values.VersionId;
@@ -81,7 +82,7 @@ final class Installations {
         this.lanes = lanes;
     }
 
-    void install(AgentAction.Install install, AgentTime now) {
+    void install(AgentAction.Install install, RegionView view, AgentTime now) {
         var version = new LocalState.Hosted(install.model(), install.version());
         Trouble trouble = troubles.get(version);
         if (trouble != null && trouble.attempts().justFailed(now)) {
@@ -93,7 +94,9 @@ final class Installations {
         if (!troubles.containsKey(version)) {
             loading.put(version, now.nanos());
         }
-        load(version, failure -> {
+        boolean canary = view.targets().stream().anyMatch(target -> target.model().equals(install.model())
+                && target.canary().filter(share -> share.version().equals(install.version())).isPresent());
+        load(version, canary, failure -> {
             if (failure.stillLoading()) {
                 loading.putIfAbsent(version, now.nanos());
             } else {
@@ -108,13 +111,13 @@ final class Installations {
         if (lanes.stream().anyMatch(lane -> lane.startsWith(LANE))) {
             return false;
         }
-        load(new LocalState.Hosted(prepare.model(), prepare.version()),
+        load(new LocalState.Hosted(prepare.model(), prepare.version()), false,
                 failure -> LOG.warn("{} {} cannot be loaded: {}. A rollback would return to it and try again",
                         prepare.model(), prepare.version(), failure.why()));
         return true;
     }
 
-    private void load(LocalState.Hosted version, Consumer<Failure> failed) {
+    private void load(LocalState.Hosted version, boolean canary, Consumer<Failure> failed) {
         String lane = lane(version);
         Consumer<Optional<Failure>> ended = failure -> {
             lanes.remove(lane);
@@ -129,7 +132,7 @@ final class Installations {
                 ended.accept(Optional.of(new Failure(answer.words(), false)));
             } else {
                 parts.background().execute(() -> {
-                    Optional<Failure> failure = load(described.get());
+                    Optional<Failure> failure = load(described.get(), canary);
                     inbox.post(() -> ended.accept(failure));
                 });
             }
@@ -243,9 +246,13 @@ final class Installations {
         });
     }
 
-    private Optional<Failure> load(ModelVersion version) {
+    private Optional<Failure> load(ModelVersion version, boolean canary) {
         try {
-            parts.host().install(version);
+            if (canary) {
+                parts.host().installCanary(version);
+            } else {
+                parts.host().install(version);
+            }
             return Optional.empty();
         } catch (ModelLoadException e) {
             return Optional.of(new Failure(e.why(), true));

@@ -57,7 +57,7 @@ final class Rehearsals {
 
     private void rehearsed(ModelVersion version, AgentAction.Rehearse rehearse, String lane) {
         try {
-            parts.host().install(version);
+            parts.host().installCanary(version);
             inbox.post(() -> installations.loaded(new LocalState.Hosted(version.model(), version.version())));
             Rehearsal seen = parts.host().rehearse(version, rehearse.validation().dataset());
             inbox

@@ -70,7 +70,7 @@ public final class ConfigFiles {
         return new AgentConfig(region, api, Path.of("agent.token"), key, Path.of("policy.yaml"), data, gateway,
                 Optional.of(operations), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.of(Path.of("tls/authorities.pem")), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**

@@ -143,6 +143,7 @@ public final class AgentMain implements AutoCloseable {
                 TimeUnit.MILLISECONDS));
         var pool = closeStack.push(new AgentPool(config, telemetry, watches, signer, vertx));
         var runners = closeStack.push(new Runners(data.resolve("servers")));
+        runners.limit(config.totalModelBytes());
         TrafficObserver observer = pool.observer().and(new TrafficMeters(meters));
         var gateway = closeStack.push(new Gateway(
                 gateway(config, revoked),
@@ -171,7 +172,10 @@ public final class AgentMain implements AutoCloseable {
                                         answer -> answer.held().flatMap(ModelVersion::quarantineCause).isPresent())),
                         kubernetes)));
         var backends = new Backends(entries.of(config), link::tags);
-        var watch = closeStack.push(new BackendWatch(config, changed -> backends.replace(entries.of(changed))));
+        var watch = closeStack.push(new BackendWatch(config, changed -> {
+            backends.replace(entries.of(changed));
+            runners.limit(changed.totalModelBytes());
+        }));
         var host = new HostByModel(backends, new GatewayHost(gateway, cache), link, watch::fault);
         var agent = closeStack.push(new RegionAgent(
                 AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name())

@@ -69,7 +69,7 @@ public final class BackendWatch implements AutoCloseable {
     public void read(Path file) {
         try {
             AgentConfig now = AgentConfig.read(file);
-            if (!now.entries().equals(used.entries())) {
+            if (!now.entries().equals(used.entries()) || !now.totalModelMemory().equals(used.totalModelMemory())) {
                 use.entriesOf(now);
                 used = now;
                 due.set(0);

@@ -80,7 +80,7 @@ public final class Agents implements Gateways, AutoCloseable {
                 node.directory().resolve("agent/policy.yaml").toAbsolutePath(), Path.of("data"), gateway,
                 Optional.of(operations), upstream, Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of()),
-                Optional.empty()));
+                Optional.empty(), Optional.empty()));
         return home;
     }
 

@@ -16,8 +16,17 @@ public sealed interface Backend {
     /** How long a request may take. */
     Duration timeout();
 
-    /** ONNX files, each version in a process of the agent's own that may use so much memory. */
-    record Onnx(long memoryBytes, Duration timeout) implements Backend {}
+    /**
+     * ONNX files, in processes of the agent's own that may each use so much memory.
+     *
+     * @param shares whether a process may run several versions
+     */
+    record Onnx(long memoryBytes, Duration timeout, boolean shares) implements Backend {
+        /** With shared processes. */
+        public Onnx(long memoryBytes, Duration timeout) {
+            this(memoryBytes, timeout, true);
+        }
+    }
 
     /**
      * A model's server. Address, command and name may have {@link Variables}.

@@ -73,7 +73,7 @@ final class ModelCommand implements AutoCloseable {
 
         @Override
         public Optional<String> missing() {
-            return lives.missing();
+            return lives.down();
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.ModelRuntime;
+import io.althing.serving.runtime.Role;
 import io.althing.serving.runtime.WantedVersion;
 import java.time.Duration;
 
@@ -16,6 +17,11 @@ public interface Runner {
      */
     LoadedModel load(WantedVersion wanted) throws ModelLoadException;
 
+    /** The same for a version that is about to get that role. */
+    default LoadedModel load(WantedVersion wanted, Role role) throws ModelLoadException {
+        return load(wanted);
+    }
+
     /** Whether it must be told which of a version's files is the model. */
     boolean needsFile();
 
@@ -23,12 +29,17 @@ public interface Runner {
     record OfFiles(ModelRuntime runtime, Duration timeout) implements Runner {
         @Override
         public LoadedModel load(WantedVersion wanted) throws ModelLoadException {
+            return load(wanted, Role.RESERVE);
+        }
+
+        @Override
+        public LoadedModel load(WantedVersion wanted, Role role) throws ModelLoadException {
             if (wanted.file().isEmpty()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(),
                         "it has no file that the agent could run;"
                                 + " name its server in `backends` of the agent's configuration");
             }
-            return Loading.ready(runtime, wanted, wanted.examples(), timeout);
+            return Loading.checked(runtime.load(wanted, role), wanted, wanted.examples(), timeout);
         }
 
         @Override

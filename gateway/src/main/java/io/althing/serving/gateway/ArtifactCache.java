@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -130,22 +129,12 @@ public final class ArtifactCache {
                     throw new IOException("an artifact is named '" + file.getKey()
                             + "', which leads out of its version's directory; register it under a plain name");
                 }
-                Files.createDirectories(place.getParent());
-                link(place, get(file.getValue()));
+                VersionFiles.link(place, get(file.getValue()));
             }
             return home;
         } catch (IOException | RuntimeException e) {
             Trees.delete(home);
             throw e;
-        }
-    }
-
-    private static void link(Path place, Path file) throws IOException {
-        try {
-            Files.createLink(place, file);
-        } catch (UnsupportedOperationException | FileSystemException e) {
-            LOG.debug("no hard links here; {} is copied", file, e);
-            Files.copy(file, place);
         }
     }
 

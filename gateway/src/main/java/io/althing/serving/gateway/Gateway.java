@@ -23,6 +23,7 @@ import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.ModelLoadException;
+import io.althing.serving.runtime.Role;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
@@ -171,6 +172,7 @@ public final class Gateway implements TrafficRouter {
             if (replaced.isPresent()) {
                 routes.computeIfPresent(model.value(),
                         (_, now) -> RouteBuilder.build(now.actual(), Optional.of(now), hosting, settings, parts));
+                tellRoles(model);
             }
         }
         replaced.ifPresent(HostedVersion::stop);
@@ -260,7 +262,27 @@ public final class Gateway implements TrafficRouter {
     @Override
     public boolean probation(ModelName model, Optional<OnProbation> version) {
         version.ifPresentOrElse(own -> probations.put(model.value(), own), () -> probations.remove(model.value()));
+        synchronized (changes) {
+            tellRoles(model);
+        }
         return true;
+    }
+
+    /** Both sides of a comparison get the same role, so that neither is slower for where it runs. */
+    private void tellRoles(ModelName model) {
+        Optional<ModelRoute> route = Optional.ofNullable(routes.get(model.value()));
+        Optional<HostedVersion> canary = route.flatMap(ModelRoute::canary).map(ModelRoute.Side::hosted);
+        for (HostedVersion hosted : hosting.versions(model.value())) {
+            Role role;
+            if (route.filter(now -> now.stable().hosted().equals(hosted)).isEmpty()) {
+                role = canary.equals(Optional.of(hosted)) ? Role.COMPARED : Role.RESERVE;
+            } else if (canary.isPresent()) {
+                role = Role.COMPARED;
+            } else {
+                role = probation(model.value(), hosted.version()).isPresent() ? Role.PROBATION : Role.STABLE;
+            }
+            hosted.served().loaded().serves(role);
+        }
     }
 
     /** Empty unless that version of the model is on probation. */
@@ -392,6 +414,7 @@ public final class Gateway implements TrafficRouter {
                     (model, previous) -> RouteBuilder.build(result, Optional.ofNullable(previous), hosting, settings,
                             parts));
         }
+        tellRoles(wanted.model());
         parts.observer().routed(result);
         return result;
     }

@@ -1,16 +1,13 @@
 package io.althing.serving.gateway;
 
+import io.althing.serving.hosting.VersionThreads;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.runtime.ModelRuntime;
 import io.vertx.core.Vertx;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -42,7 +39,7 @@ public record GatewayParts(Vertx vertx, ModelRuntime runtime, FenceStore fences,
         /** 64 random bits in hexadecimal, and the system's monotonic clock. */
         public static Chance system() {
             return new Chance(() -> HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()),
-                    System::nanoTime, Workers::threads);
+                    System::nanoTime, VersionThreads::new);
         }
     }
 
@@ -57,16 +54,5 @@ public record GatewayParts(Vertx vertx, ModelRuntime runtime, FenceStore fences,
          */
         ExecutorService of(String name, int most, int queue);
 
-        private static ExecutorService threads(String name, int most, int queue) {
-            var number = new AtomicInteger();
-            var threads = new ThreadPoolExecutor(most, most, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(queue),
-                    task -> {
-                        Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-                        thread.setDaemon(true);
-                        return thread;
-                    });
-            threads.allowCoreThreadTimeOut(true);
-            return threads;
-        }
     }
 }

@@ -170,11 +170,15 @@ final class InferCall implements Turn.Owner {
             request.response().headers().remove(Headers.ROLLOUT);
             new InferCall(shared, passage.loop(), request, call, passage.lease()).start();
         } else if (loading) {
-            shared.parts.observer().turnedAway(new ModelName(model));
-            reply(Failure.loading(model));
+            notLoaded();
         } else {
             reply(Failure.notServed(model, Optional.empty()));
         }
+    }
+
+    private void notLoaded() {
+        shared.parts.observer().turnedAway(new ModelName(model));
+        reply(Failure.loading(model));
     }
 
     private void ask(HostedVersion version, boolean candidate) {
@@ -370,9 +374,15 @@ final class InferCall implements Turn.Owner {
 
     /** Too much traffic alone says nothing about a version: nobody is blamed, and what is turned away is nobody's outcome. */
     private void full(boolean candidate, String message) {
+        boolean loading = asked.filter(turn -> turn.question().version().loading()).isPresent();
         if (candidate) {
             report.ifPresent(RequestReport::undecided);
-            askStable(Fallback.OVERLOADED);
+            askStable(loading ? Fallback.RESTARTING : Fallback.OVERLOADED);
+            return;
+        }
+        if (loading && late.isEmpty() && !canaryFailed()) {
+            drop();
+            notLoaded();
             return;
         }
         settle(() -> {

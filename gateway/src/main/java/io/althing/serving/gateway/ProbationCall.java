@@ -36,7 +36,7 @@ final class ProbationCall {
 
     /** Whether it is the version's own fault if it has no room or time for the request. */
     boolean tooSlow() {
-        return previous.filter(other -> hosted.behind(other, passage.patience(hosted).deadline()))
+        return previous.filter(other -> !hosted.loading() && hosted.behind(other, passage.patience(hosted).deadline()))
                 .isPresent();
     }
 

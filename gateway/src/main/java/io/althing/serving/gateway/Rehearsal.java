@@ -36,6 +36,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -158,15 +160,16 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         var busy = new BusyServer(model);
         while (true) {
             long begin = System.nanoTime();
+            var waited = new AtomicLong();
             try {
-                Optional<String> prediction = question.ask();
-                return new Asked(Optional.of(prediction), System.nanoTime() - begin);
+                Optional<String> prediction = question.ask(waited::set);
+                return new Asked(Optional.of(prediction), System.nanoTime() - begin - waited.get());
             } catch (InferenceException e) {
                 if (e.fault() != InferenceException.Fault.AWAY && e.fault() != InferenceException.Fault.BUSY) {
                     if (model.restarting()) {
                         throw new IOException(e.getMessage(), e);
                     }
-                    return new Asked(Optional.empty(), System.nanoTime() - begin);
+                    return new Asked(Optional.empty(), System.nanoTime() - begin - waited.get());
                 }
                 if (!busy.waitedAfter(e)) {
                     throw new IOException(e.getMessage(), e);
@@ -177,8 +180,8 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
 
     /** A request that is read and not asked yet. */
     private interface Question {
-        /** The prediction, if the answer holds one. */
-        Optional<String> ask() throws InferenceException;
+        /** The prediction, if the answer holds one; tells how long it waited for the version to be loaded. */
+        Optional<String> ask(LongConsumer waited) throws InferenceException;
     }
 
     /** Another server gets the request as a caller's would reach it, with its parameters. */
@@ -188,10 +191,10 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         var check = new OutputCheck(model.schema(), model.blame());
         try {
             InferRequest request = OipReader.request(message).question();
-            return () -> {
+            return waited -> {
                 List<Tensor> outputs = model instanceof UpstreamRelay relay
                         ? relay.relay(message, patience, AnswerRoom.alone()).outputs()
-                        : model.infer(request, patience);
+                        : model.infer(request, patience, waited);
                 check.require(request, outputs);
                 return Prediction.of(request.inputs(), outputs, model.schema());
             };
@@ -200,7 +203,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
             if (sketch.isEmpty() || !(model instanceof UpstreamRelay relay)) {
                 throw faulty(number, "cannot be asked: " + e.getMessage(), e);
             }
-            return () -> {
+            return _ -> {
                 List<Tensor> outputs = relay.relay(message, patience, AnswerRoom.alone()).outputs();
                 sketch.get().require(check, outputs);
                 return sketch.get().prediction(outputs, model.schema());

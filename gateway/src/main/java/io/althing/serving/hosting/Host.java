@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /**
  * What the requests of one version share.
  *
- * @param threads the version's own, so that one that hangs cannot hold up another
+ * @param threads a few for each version, so that one that hangs cannot hold up another
  * @param room for the bodies of all versions
  */
 record Host(Served served, VersionAnswers answers, Pace pace, ExecutorService threads, BodyRoom room,

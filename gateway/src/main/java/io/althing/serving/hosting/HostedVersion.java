@@ -9,7 +9,6 @@ import io.althing.serving.oip.TensorSpec;
 import io.althing.serving.protocol.Call;
 import io.althing.serving.protocol.Served;
 import io.althing.serving.runtime.LoadedModel;
-import io.althing.serving.runtime.RestartedModel;
 import io.althing.serving.upstream.Loop;
 import io.althing.serving.upstream.Remote;
 import io.althing.serving.upstream.UpstreamModel;
@@ -77,10 +76,7 @@ public final class HostedVersion {
 
     /** A question that blocks, and answers why the version is not there now; empty if the agent runs it and knows that it is. */
     public Optional<Supplier<Optional<String>>> probe() {
-        if (loaded instanceof RestartedModel<?> own) {
-            return own.missing().map(_ -> own::missing);
-        }
-        return loaded instanceof Remote other ? Optional.of(other::missing) : Optional.empty();
+        return loaded instanceof Remote other ? Optional.of(other::missing) : loaded.down().map(_ -> loaded::down);
     }
 
     /** Why users cannot be divided between this version and a canary. */
@@ -134,6 +130,11 @@ public final class HostedVersion {
 
     public boolean restarting() {
         return loaded.restarting();
+    }
+
+    /** Whether its requests wait until it is loaded again. */
+    public boolean loading() {
+        return loaded.loading();
     }
 
     /** Whether a request that runs takes longer than that: then the model is slow, and not only asked too often. */

@@ -58,6 +58,10 @@ final class LocalWork implements Work {
             ask(line.get(), request, message);
             return Admission.TAKEN;
         }
+        return inThread(request, message);
+    }
+
+    private Admission inThread(Request request, OipMessage message) {
         try {
             host.threads().execute(() -> {
                 try {
@@ -92,7 +96,17 @@ final class LocalWork implements Work {
             OipRequest request = read(fitted, TensorRoom.unlimited(), asked.caller());
             line.ask(request.question(), asked.patience(), answer -> {
                 asked.caller().waited(answer.waited());
-                deliver.accept(answers.of(() -> answers.to(fitted, answers.checked(request, answer.outputs(), room))));
+                Outcome outcome = answers
+                        .of(() -> answers.to(fitted, answers.checked(request, answer.outputs(), room)));
+                if (!(outcome instanceof Outcome.Away)) {
+                    deliver.accept(outcome);
+                    return;
+                }
+                // it has left that process; if the time ends before a thread asks again, it has ended in the wait
+                asked.caller().waited(asked.patience().toNanos());
+                if (inThread(asked, message) != Admission.TAKEN) {
+                    deliver.accept(new Outcome.Busy("too many requests are waiting; try again"));
+                }
             });
         } catch (InferenceException e) {
             deliver.accept(new Outcome.Malformed(e.getMessage()));
@@ -109,7 +123,7 @@ final class LocalWork implements Work {
             var room = new AnswerRoom(host.room());
             runs.begin(now, asked.patience());
             try {
-                deliver(asked, answers.of(() -> infer(asked, message, left.plus(Host.MARGIN), room)));
+                deliver(asked, answers.of(() -> infer(asked, message, left.plus(Host.MARGIN), now - asked.at(), room)));
             } finally {
                 runs.end();
                 asked.release(room);
@@ -117,13 +131,16 @@ final class LocalWork implements Work {
         }
     }
 
-    private Outcome infer(Request asked, OipMessage message, Duration patience, AnswerRoom room) {
+    /** @param queued how many nanoseconds it has waited already */
+    private Outcome infer(Request asked, OipMessage message, Duration patience, long queued, AnswerRoom room) {
         // a model's process gets a copy of the values
         try (var body = new TensorRoom(host.room(), 1); var tensors = new TensorRoom(host.room(), 2)) {
             RequestFit.Fitted fitted = asked.fit().apply(message, body);
             OipRequest request = read(fitted, tensors, asked.caller());
             return answers.to(fitted,
-                    answers.of(() -> answers.checked(request, loaded.infer(request.question(), patience), room)));
+                    answers.of(() -> answers.checked(request,
+                            loaded.infer(request.question(), patience, nanos -> asked.caller().waited(queued + nanos)),
+                            room)));
         } catch (InferenceException e) {
             return VersionAnswers.unread(e);
         }

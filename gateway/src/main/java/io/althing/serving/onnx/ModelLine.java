@@ -10,19 +10,21 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An event loop's own connection to a model's process. Questions follow each other without waiting for answers, as long as those before them
- * are answered soon. Used by its event loop alone.
+ * An event loop's own connection to a process of models. Questions to one version follow each other without waiting for answers, as long as those
+ * before them are answered soon. Used by its event loop alone.
  */
 public final class ModelLine extends ByteToMessageDecoder {
     /** How long a question may have to wait for those before it, going by how long others took. */
@@ -32,23 +34,21 @@ public final class ModelLine extends ByteToMessageDecoder {
     private static final int MOST = 8;
     /** Bytes of a frame's two numbers. */
     private static final int HEAD = 2 * Integer.BYTES;
-    /** Longer answers would hold up the event loop while they are read. */
-    private static final int LONG_ANSWER = 1 << 16;
 
     private final ModelProcess process;
     private final EventLoop loop;
     private final Channel channel;
     private final Queue<Asked> asked = new ArrayDeque<>();
-    private long usualNanos;
+    /** The version whose questions it has, or gets next. */
+    private Optional<ModelSession> session = Optional.empty();
     private long busySince;
     /** Nanoseconds of the process that no answer accounts for yet. */
     private long unaccounted;
     private boolean flushes;
-    private boolean longAnswers;
 
     /** What came of a question. */
     public interface Answer {
-        /** @throws InferenceException if there is no answer */
+        /** @throws InferenceException if there is no answer; with the fault {@code AWAY} if a thread should ask again */
         List<Tensor> outputs() throws InferenceException;
 
         /** How many nanoseconds the question waited for others on the same line. */
@@ -57,12 +57,12 @@ public final class ModelLine extends ByteToMessageDecoder {
         }
     }
 
-    private record Asked(long at, TimeLimits.Limit limit, Consumer<Answer> deliver) {}
+    private record Asked(ModelSession session, long at, TimeLimits.Limit limit, Consumer<Answer> deliver) {}
 
     private record Answered(ModelMessage message, long waited) implements Answer {
         @Override
         public List<Tensor> outputs() throws InferenceException {
-            return ModelProcess.outputs(message);
+            return ModelSession.outputs(message);
         }
     }
 
@@ -74,31 +74,52 @@ public final class ModelLine extends ByteToMessageDecoder {
         var _ = loop.register(channel);
     }
 
-    boolean free() {
-        if (asked.isEmpty()) {
-            return channel.isOpen() && !longAnswers;
-        }
+    boolean idle() {
+        return asked.isEmpty() && channel.isOpen();
+    }
+
+    /** Whether it has questions to that version. */
+    boolean asks(ModelSession version) {
+        return !asked.isEmpty() && asked.peek().session.equals(version);
+    }
+
+    /** Whether one more question to the version that it asks would be answered soon. */
+    boolean hasRoom() {
         long longest = LONGEST_WAIT.toNanos();
-        return channel.isOpen() && !longAnswers && asked.size() < MOST && asked.size() * usualNanos < longest
+        return channel.isOpen() && asked.size() < MOST && asked.size() * session.orElseThrow().usualNanos() < longest
                 && System.nanoTime() - busySince < longest;
     }
 
+    /** While it is {@link #idle}. */
+    ModelLine turnTo(ModelSession version) {
+        session = Optional.of(version);
+        return this;
+    }
+
     /**
-     * Asks if it is {@link #free}.
+     * Asks the version from which the event loop has just got this line.
      *
      * @param patience how long an answer is of use
-     * @param deliver gets the answer, later and once, in any thread
+     * @param deliver gets the answer, once, in any thread
      */
     public void ask(InferRequest request, Duration patience, Consumer<Answer> deliver) {
+        ModelSession version = session.orElseThrow();
         // made before anybody waits: an answer goes to whoever has waited longest
-        ModelMessage question = ModelProcess.question(request, patience);
+        ModelMessage question = version.question(request, patience);
         ByteBuf bytes = channel.alloc().buffer(HEAD + question.bytes().length).writeInt(question.word())
                 .writeInt(question.bytes().length).writeBytes(question.bytes());
+        if (!version.enter()) {
+            bytes.release();
+            deliver.accept(() -> {
+                throw version.notHere();
+            });
+            return;
+        }
         long now = System.nanoTime();
         if (asked.isEmpty()) {
             busySince = now;
         }
-        asked.add(new Asked(now, process.limit(patience), deliver));
+        asked.add(new Asked(version, now, version.limit(patience), deliver));
         var _ = channel.write(bytes, channel.voidPromise());
         if (!flushes) {
             flushes = true;
@@ -117,14 +138,14 @@ public final class ModelLine extends ByteToMessageDecoder {
         try {
             read(in);
         } catch (ModelMessage.Unreadable e) {
-            process.sentNonsense(e);
+            var _ = process.broke(e);
             throw e;
         }
     }
 
     private void read(ByteBuf in) throws ModelMessage.Unreadable {
         if (in.readableBytes() >= HEAD && in.readableBytes() - HEAD >= ModelMessage
-                .length(in.getInt(in.readerIndex() + Integer.BYTES), ModelProcess.LONGEST_ANSWER)) {
+                .length(in.getInt(in.readerIndex() + Integer.BYTES), ModelConnections.LONGEST_ANSWER)) {
             int word = in.readInt();
             byte[] bytes = new byte[in.readInt()];
             in.readBytes(bytes);
@@ -139,10 +160,10 @@ public final class ModelLine extends ByteToMessageDecoder {
         }
         long now = System.nanoTime();
         long own = own(answer, now - busySince);
-        usualNanos += (now - busySince - usualNanos) / 8;
+        question.session.heard(answer, now - busySince);
         busySince = now;
-        longAnswers |= answer.bytes().length > LONG_ANSWER;
         question.limit.close();
+        question.session.leave();
         question.deliver.accept(new Answered(answer, Math.max(0, now - question.at - own)));
     }
 
@@ -166,11 +187,14 @@ public final class ModelLine extends ByteToMessageDecoder {
     @Override
     protected void handlerRemoved0(ChannelHandlerContext context) {
         for (Asked question = asked.poll(); question != null; question = asked.poll()) {
-            Consumer<Answer> deliver = question.deliver;
-            question.limit.close();
-            var _ = process.whyEnded().thenAccept(why -> deliver.accept(() -> {
-                throw ModelProcess.gone(why);
-            }));
+            Asked lost = question;
+            lost.limit.close();
+            var _ = process.broke(new EOFException()).thenCompose(_ -> lost.session.end()).thenAccept(end -> {
+                lost.session.leave();
+                lost.deliver.accept(() -> {
+                    throw end.failure();
+                });
+            });
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * What an agent and a model's process say to each other: tensors, a schema or a text, behind two numbers.
  *
- * @param word of a question, how many milliseconds an answer is of use; of an answer, who is at fault if there is none; else
+ * @param word of a question, how many milliseconds an answer is of use, or an order to the {@link ModelServer}; of an answer, who is at fault if there is none; else
  * 0, or less by each microsecond that it took
  */
 record ModelMessage(int word, byte[] bytes) {

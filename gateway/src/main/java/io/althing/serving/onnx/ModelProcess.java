@@ -1,147 +1,258 @@
 package io.althing.serving.onnx;
 
-import io.althing.serving.oip.InferRequest;
-import io.althing.serving.oip.InferenceException;
-import io.althing.serving.oip.InferenceException.Fault;
-import io.althing.serving.oip.ModelSchema;
-import io.althing.serving.oip.Tensor;
-import io.althing.serving.runtime.ModelLoadException;
+import io.althing.serving.onnx.ModelSession.Blame;
+import io.althing.serving.runtime.Role;
 import io.althing.serving.runtime.TimeLimits;
-import io.althing.serving.runtime.WantedVersion;
-import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channel;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** A version that a process of its own runs, see {@link ModelServer}. The process is killed if an answer is long overdue. */
-public final class ModelProcess implements NonBlockingModel {
+/**
+ * A process that runs one version or many, see {@link ModelServer}. It ends with its last version. If it ends sooner, only a version that had it
+ * to itself is to blame. Safe for use by several threads.
+ */
+final class ModelProcess {
+    /** About what it takes without a model. */
+    static final long EMPTY_BYTES = 48 << 20;
+
     /** A run that can be stopped has stopped by then, on a busy machine too. */
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final Duration LOADING = Duration.ofMinutes(5);
-    /** Several may come at once, each takes its length a few times while it is read, and a hostile process may send nothing else. */
-    static final int LONGEST_ANSWER = Math.clamp(Runtime.getRuntime().maxMemory() / 32, 1 << 20, 64 << 20);
+    /** So long the other versions have for leaving a process in which one hangs. */
+    private static final Duration LEAVING = Duration.ofMinutes(1);
+    /** All of them are loaded again when it ends. */
+    private static final int MOST_VERSIONS = 128;
+    /**
+     * Questions keep coming until the end is noticed, so the suspects are those with the oldest. A culprit that is not among them ends its next
+     * process too, and is found there.
+     */
+    private static final int MOST_SUSPECTS = 4;
 
-    private final TimeLimits limits;
-    private final Duration whole;
+    private final Process process;
+    private final Path files;
+    private final Terms terms;
+    private final ModelConnections connections = new ModelConnections(this);
     private final CompletableFuture<String> end = new CompletableFuture<>();
-    private final LinkedBlockingDeque<ModelChannel> free = new LinkedBlockingDeque<>();
-    /** The connections behind the channels, whether they are free or not. */
-    private final List<SocketChannel> ofThreads = new ArrayList<>();
-    /** Connections for event loops that did not ask yet. */
-    private final Queue<SocketChannel> spare = new ConcurrentLinkedQueue<>();
-    private final Map<EventLoop, Optional<ModelLine>> lines = new ConcurrentHashMap<>();
-    private ModelSchema schema = ModelSchema.UNKNOWN;
-    private Optional<InferRequest> answered = Optional.empty();
+    private final Set<ModelSession> sessions = new HashSet<>();
+    /** Where Linux tells the memory of the JVM, which may be a grandchild. */
+    private List<Path> statuses = List.of();
+    private int numbers;
+    private boolean emptied;
+    private volatile long measured;
+    /** The role in which its only version got it to itself; empty while others may join. */
+    private volatile Optional<Role> keptFor = Optional.empty();
+    private volatile boolean stuck;
 
     /** Starts a process that connects to the socket so many times. */
     interface Starter {
         Process start(Path socket, int connections) throws IOException;
     }
 
-    private ModelProcess(Process process, TimeLimits limits, Duration whole) {
-        this.limits = limits;
-        this.whole = whole;
+    /**
+     * What holds for all processes of a backend.
+     *
+     * @param connections how many questions threads may ask it at the same time, and how many connections event loops get
+     * @param whole how long a caller is kept waiting
+     * @param memoryBytes how much it may use
+     */
+    record Terms(int connections, TimeLimits limits, Duration whole, long memoryBytes) {}
+
+    private ModelProcess(Process process, Path files, Terms terms) {
+        this.process = process;
+        this.files = files;
+        this.terms = terms;
         var _ = process.onExit().thenAccept(ended -> end.complete(exit(ended.exitValue())));
-        // also one that still runs but makes no sense any more: another takes its place
-        var _ = end.thenRun(() -> {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        });
     }
 
     /**
-     * Starts a process and waits until its model can be asked.
+     * Starts a process and waits until it has connected.
      *
      * @param socket a path where nothing is yet; what is there afterwards is of no more use
-     * @param askers how many threads may ask it at the same time, and how many event loops
-     * @param whole how long a caller is kept waiting
+     * @param files an empty directory that it can read
+     * @throws IOException with a clause that says why it does not run
      */
-    static ModelProcess start(Starter starter, Path socket, int askers, TimeLimits limits, Duration whole,
-            WantedVersion wanted)
-            throws ModelLoadException {
+    static ModelProcess start(Starter starter, Path socket, Path files, Terms terms) throws IOException {
         try (var door = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            door.bind(UnixDomainSocketAddress.of(socket));
-            var process = new ModelProcess(starter.start(socket, 2 * askers), limits, whole);
-            var _ = process.end.thenRun(() -> close(door));
-            try (var limit = limits.begin(LOADING, () -> process.kill("it did not load its model within " + LOADING))) {
-                for (int i = 0; i < askers; i++) {
-                    process.ofThreads.add(door.accept());
-                    process.free.add(new ModelChannel(process.ofThreads.getLast(), LONGEST_ANSWER));
-                    process.spare.add(door.accept());
-                }
-                process.load(wanted);
-                return process;
-            } catch (ModelLoadException e) {
-                process.kill("its model is not served");
-                throw e;
-            } catch (IOException | IllegalArgumentException e) {
-                // the connection of a process that crashes breaks before its exit is known
-                process.end.completeOnTimeout("it said what cannot be read (" + e + ")", 1, TimeUnit.SECONDS);
-                throw ModelLoadException.forNow(wanted.model(), wanted.version(),
-                        "its process does not run: " + process.end.join(), e);
+            door.bind(UnixDomainSocketAddress.of(socket), 2 * terms.connections());
+            var started = new ModelProcess(starter.start(socket, 2 * terms.connections()), files, terms);
+            var _ = started.end.thenRun(() -> ModelConnections.close(door));
+            try (var limit = terms.limits().begin(ModelSession.LOADING, () -> started.kill("it did not start"))) {
+                started.connections.accept(door, terms.connections());
+                started.findStatuses();
+                return started;
+            } catch (IOException e) {
+                throw new IOException(started.broke(e).join(), e);
             } finally {
-                // not sooner: a process that refuses its model ends before its reason is read
-                var _ = process.end.thenRun(process::disconnect);
+                var _ = started.end.thenAccept(started::ended);
             }
-        } catch (IOException e) {
-            throw ModelLoadException.forNow(wanted.model(), wanted.version(), "no process can be started for it: " + e,
-                    e);
         }
     }
 
-    /** A line closes its own connection when the other side has ended. */
-    private void disconnect() {
-        ofThreads.forEach(ModelProcess::close);
-        for (SocketChannel socket = spare.poll(); socket != null; socket = spare.poll()) {
-            close(socket);
-        }
+    private synchronized void findStatuses() {
+        statuses = Stream.concat(process.descendants().map(ProcessHandle::pid), Stream.of(process.pid()))
+                .map(pid -> Path.of("/proc", "" + pid, "status")).toList();
     }
 
-    private static void close(Channel socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Also for one that still runs but makes no sense any more. */
+    private void ended(String why) {
+        List<ModelSession> all = sessions();
+        record Asked(ModelSession session, long since) {}
+        List<ModelSession> suspects = all.stream().filter(ModelSession::busy)
+                .map(session -> new Asked(session, session.busySince())).sorted(Comparator.comparingLong(Asked::since))
+                .limit(MOST_SUSPECTS).map(Asked::session).toList();
+        boolean alone = all.size() == 1 && !stuck;
+        all.forEach(session -> session.ended(why,
+                alone ? Blame.CULPRIT : suspects.contains(session) ? Blame.SUSPECT : Blame.INNOCENT));
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+        connections.close();
     }
 
-    private void load(WantedVersion wanted) throws IOException, ModelLoadException {
-        ModelChannel first = free.getFirst();
-        byte[] declared = TensorBytes.of(wanted.declared());
-        first.send(new ModelMessage(0, declared));
-        ModelMessage answer = first.read();
-        switch (answer.word()) {
-            case 0 -> {
-                schema = TensorBytes.schema(answer.bytes());
-                answered = question(first.read().bytes());
+    private synchronized List<ModelSession> sessions() {
+        return List.copyOf(sessions);
+    }
+
+    synchronized int versions() {
+        return sessions.size();
+    }
+
+    /**
+     * Gives the first version its place.
+     *
+     * @param alone its role, if no other may join it
+     */
+    synchronized ModelSession first(long bytes, Optional<Role> alone) {
+        keptFor = alone;
+        var session = new ModelSession(this, ++numbers, bytes);
+        sessions.add(session);
+        if (end.isDone()) {
+            session.ended(end.join(), numbers == 1 ? Blame.CULPRIT : Blame.INNOCENT);
+        }
+        return session;
+    }
+
+    /** Gives another version a place, if it {@link #takes} it. */
+    synchronized Optional<ModelSession> admit(long bytes) {
+        return takes(bytes) ? Optional.of(first(bytes, Optional.empty())) : Optional.empty();
+    }
+
+    /** Half of its memory stays for the runs. A directory that the system has swept away cannot be shown to it again. */
+    synchronized boolean takes(long bytes) {
+        return !kept() && !stuck && !emptied && !end.isDone() && sessions.size() < MOST_VERSIONS
+                && memory() + bytes <= terms.memoryBytes() / 2 && Files.isDirectory(files);
+    }
+
+    /** Whether it has one version, which no other may join from now on. */
+    synchronized boolean keep(Role role) {
+        keptFor = Optional.of(role).filter(_ -> sessions.size() == 1);
+        return kept();
+    }
+
+    /** Lets other versions join. */
+    void share() {
+        keptFor = Optional.empty();
+    }
+
+    boolean kept() {
+        return keptFor.isPresent();
+    }
+
+    boolean keptFor(Role role) {
+        return keptFor.orElse(null) == role;
+    }
+
+    /** Whether a version hangs in it, so that all should leave. */
+    boolean stuck() {
+        return stuck;
+    }
+
+    /**
+     * Takes out a version that nobody asks any more.
+     *
+     * @return whether the process goes on, and has to be told
+     */
+    boolean remove(ModelSession session) {
+        synchronized (this) {
+            sessions.remove(session);
+        }
+        return !endIfUseless() && !end.isDone();
+    }
+
+    private boolean endIfUseless() {
+        synchronized (this) {
+            if (!sessions.stream().allMatch(ModelSession::abandoned)) {
+                return false;
             }
-            case ModelServer.NEVER -> throw new ModelLoadException(wanted.model(), wanted.version(), answer.text());
-            default -> throw ModelLoadException.forNow(wanted.model(), wanted.version(), answer.text(), null);
+            emptied = true;
+        }
+        kill("it is not needed any more");
+        return true;
+    }
+
+    /** A version has been moved away, though it may still have questions here. */
+    void left() {
+        if (stuck) {
+            endIfUseless();
         }
     }
 
-    private static Optional<InferRequest> question(byte[] bytes) throws IOException {
-        try {
-            return bytes.length == 0 ? Optional.empty() : Optional.of(TensorBytes.question(bytes));
-        } catch (InferenceException e) {
-            throw new IOException(e.getMessage(), e);
+    /** Ends it if a question has no answer long after a caller's whole time, however little of that a queue has left. */
+    TimeLimits.Limit limit(ModelSession session, Duration patience) {
+        Duration longest = (patience.compareTo(terms.whole()) > 0 ? patience : terms.whole()).plus(GRACE);
+        return terms.limits().begin(longest,
+                () -> overdue(session, "it gave no answer within " + longest.toMillis() + " ms and was killed"));
+    }
+
+    /** Other versions get the time to leave it first. */
+    void overdue(ModelSession session, String why) {
+        session.hangs();
+        if (stuck) {
+            endIfUseless();
+        } else if (versions() == 1) {
+            kill(why);
+        } else {
+            stuck = true;
+            var _ = end.completeOnTimeout(why, LEAVING.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    ModelConnections connections() {
+        return connections;
+    }
+
+    /** Where the files of a version lie while it is loaded. */
+    Path files() {
+        return files;
+    }
+
+    /** Its bytes when they were last {@linkplain #measure measured}, and at least what its versions are expected to take. */
+    synchronized long memory() {
+        return Math.max(measured, EMPTY_BYTES + sessions.stream().mapToLong(ModelSession::bytes).sum());
+    }
+
+    /** Counts the memory that is its own and that the system cannot take back. */
+    synchronized void measure() {
+        measured = statuses.stream().mapToLong(ModelProcess::anonymous).sum();
+    }
+
+    private static long anonymous(Path status) {
+        try (Stream<String> lines = Files.lines(status)) {
+            return lines.filter(line -> line.startsWith("RssAnon:")).limit(1)
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10).sum();
+        } catch (IOException | UncheckedIOException _) {
+            return 0;
         }
     }
 
@@ -150,87 +261,12 @@ public final class ModelProcess implements NonBlockingModel {
         return end;
     }
 
-    @Override
-    public ModelSchema schema() {
-        return schema;
-    }
-
-    @Override
-    public Optional<InferRequest> answered() {
-        return answered;
-    }
-
-    /** Forgets the question, which may be a large picture. */
-    @Override
-    public void warm(ModelSchema declared, Duration patience) throws InferenceException {
-        NonBlockingModel.super.warm(declared, patience);
-        answered = Optional.empty();
-    }
-
-    @Override
-    public Optional<ModelLine> line(EventLoop loop) {
-        return lines.computeIfAbsent(loop,
-                first -> Optional.ofNullable(spare.poll()).map(socket -> new ModelLine(this, loop, socket)))
-                .filter(ModelLine::free);
-    }
-
-    @Override
-    public List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException {
-        try (var limit = limit(patience)) {
-            ModelChannel mine = free.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
-            if (mine == null) {
-                throw new InferenceException(Fault.LATE, "the model is busy with other requests");
-            }
-            try {
-                mine.send(question(request, patience));
-                return outputs(mine.read());
-            } finally {
-                // also a broken one, so that the next caller learns of it at once
-                free.addFirst(mine);
-            }
-        } catch (ModelMessage.Unreadable e) {
-            sentNonsense(e);
-            throw gone(whyEnded().join());
-        } catch (IOException e) {
-            throw gone(whyEnded().join());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InferenceException(Fault.MODEL, "interrupted while waiting for the model", e);
+    /** A connection has failed, so it ends. That of a process that crashes breaks before the exit is known. */
+    CompletableFuture<String> broke(Throwable how) {
+        if (how instanceof ModelMessage.Unreadable) {
+            kill("it sent " + how.getMessage());
         }
-    }
-
-    static ModelMessage question(InferRequest request, Duration patience) {
-        return new ModelMessage(Math.toIntExact(Math.max(1, patience.toMillis())), TensorBytes.of(request));
-    }
-
-    static List<Tensor> outputs(ModelMessage answer) throws InferenceException {
-        if (answer.word() <= 0) {
-            return TensorBytes.tensors(answer.bytes());
-        }
-        throw new InferenceException(Arrays.stream(Fault.values())
-                .filter(fault -> ModelServer.word(fault) == answer.word()).findFirst().orElse(Fault.MODEL),
-                answer.text());
-    }
-
-    /** Kills it if a question has no answer long after a caller's whole time, however little of that a queue has left. */
-    TimeLimits.Limit limit(Duration patience) {
-        Duration longest = (patience.compareTo(whole) > 0 ? patience : whole).plus(GRACE);
-        return limits.begin(longest,
-                () -> kill("it gave no answer within " + longest.toMillis() + " ms and was killed"));
-    }
-
-    public static InferenceException gone(String why) {
-        return new InferenceException(Fault.MODEL, "the model's process has ended: " + why);
-    }
-
-    /** Why it does not answer any more, a clause. */
-    CompletableFuture<String> whyEnded() {
-        return end.completeOnTimeout("no reason is known", 1, TimeUnit.SECONDS);
-    }
-
-    /** Ends it because of what it sent. */
-    void sentNonsense(ModelMessage.Unreadable what) {
-        kill("it sent " + what.getMessage());
+        return end.completeOnTimeout("its connection broke (" + how + ")", 1, TimeUnit.SECONDS);
     }
 
     /** Ends it, now. */
@@ -240,16 +276,12 @@ public final class ModelProcess implements NonBlockingModel {
 
     /** A JVM that writes no core dump ends with 1 after a crash of native code. */
     private static String exit(int status) {
-        if (status == 1) {
-            return "it ended with exit code 1, as when ONNX Runtime crashes on the model or Java does not start";
-        }
-        return status > 128
-                ? "signal " + (status - 128) + " ended it, as when native code crashes or memory is short"
-                : "it ended with exit code " + status;
-    }
-
-    @Override
-    public void close() {
-        kill("it is not needed any more");
+        return switch (status) {
+            case 1 -> "it ended with exit code 1, as when ONNX Runtime crashes on the model or Java does not start";
+            case ModelServer.NO_MEMORY -> "it had no memory left; see modelMemory in the agent's configuration";
+            default -> status > 128
+                    ? "signal " + (status - 128) + " ended it, as when native code crashes or memory is short"
+                    : "it ended with exit code " + status;
+        };
     }
 }

@@ -1,125 +1,166 @@
 package io.althing.serving.onnx;
 
-import io.althing.registry.values.ModelName;
-import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
-import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.Tensor;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.TimeLimits;
+import io.althing.serving.runtime.WantedVersion;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The process that runs one version of a model for an agent. It connects to the agent's socket, several times, and answers on each connection one
- * question after the other. It holds no key and ends with its agent. See {@link ModelProcess} for the other side.
+ * The process that runs versions for an agent. It connects to the agent's socket many times, and answers on each connection one question after
+ * the other, for any of its versions. A connection gets its thread when it is first used. The process holds no key and ends with its agent. See
+ * {@link ModelProcess} for the other side.
  * Its classes ask for a logger only when they log, and build no JSON mapper: starting either takes a sixth of the time until the first answer.
  */
 final class ModelServer {
-    /** Of the first answer: the version cannot be served, however often it is tried. */
+    /** In a question's place: loads a version. Two messages answer it, the schema and a question that the version has answered. */
+    static final int LOAD = -1;
+    /** In a question's place: frees a version that nobody asks any more. */
+    static final int UNLOAD = -2;
+    /** Of the answer to a load: the version cannot be served, however often it is tried. */
     static final int NEVER = 1;
-    /** Of the first answer: the version cannot be served now. */
+    /** Of the answer to a load: the version cannot be served now. */
     static final int NOT_NOW = 2;
+    /** The exit code, which is Java's own for a full heap. */
+    static final int NO_MEMORY = 3;
 
-    private final ModelName model;
-    private final VersionId version;
-    private final LoadedModel loaded;
+    /** What the reading of a larger one leaves behind is worth giving back. */
+    private static final int LARGE_FILE = 1 << 20;
+
     private final int longest;
+    private final OnnxRuntimeModels runtime;
     private final TimeLimits limits = new TimeLimits();
+    /** By the agent's numbers. */
+    private final Map<Integer, LoadedModel> loaded = new ConcurrentHashMap<>();
+    /** Those too that are being loaded. */
+    private final Set<Integer> numbers = ConcurrentHashMap.newKeySet();
 
-    private ModelServer(ModelName model, VersionId version, LoadedModel loaded, int longest) {
+    private ModelServer(int longest, Duration patience) {
         this.longest = longest;
-        this.model = model;
-        this.version = version;
-        this.loaded = loaded;
+        this.runtime = new OnnxRuntimeModels(patience, Optional.empty());
     }
 
-    /**
-     * @param arguments the names of model and version, the model's file, the agent's socket, how often to connect, how many bytes of an
-     *        answer the agent takes, and how many milliseconds a caller waits
-     */
+    /** @param arguments the agent's socket, how often to connect, how many bytes of an answer the agent takes, and how many milliseconds a caller waits */
     public static void main(String[] arguments) {
         // libraries of other people may print; what they say belongs into the agent's log
         System.setOut(System.err);
-        int status = 0;
-        try {
-            run(new ModelName(arguments[0]), new VersionId(arguments[1]), Path.of(arguments[2]),
-                    connected(Path.of(arguments[3]), Integer.parseInt(arguments[4])), Integer.parseInt(arguments[5]),
-                    Duration.ofMillis(Long.parseLong(arguments[6])));
-        } catch (IOException | RuntimeException e) {
-            System.err.println("the process of a model ends: " + e);
-            status = 1;
+        try (Selector unused = Selector.open()) {
+            var agent = UnixDomainSocketAddress.of(Path.of(arguments[0]));
+            for (int left = Integer.parseInt(arguments[1]); left > 0; left--) {
+                SocketChannel.open(agent).configureBlocking(false).register(unused, SelectionKey.OP_READ);
+            }
+            new ModelServer(Integer.parseInt(arguments[2]), Duration.ofMillis(Long.parseLong(arguments[3])))
+                    .serve(unused);
+        } catch (IOException | RuntimeException | Error e) {
+            end(e);
         }
-        // at once: runs that go on must not meet a runtime that is being taken down
-        Runtime.getRuntime().halt(status);
     }
 
-    private static List<ModelChannel> connected(Path socket, int times) throws IOException {
-        List<ModelChannel> all = new ArrayList<>();
-        for (int i = 0; i < times; i++) {
-            all.add(new ModelChannel(SocketChannel.open(UnixDomainSocketAddress.of(socket)), Integer.MAX_VALUE));
+    /** At once: runs that go on must not meet a runtime that is being taken down. */
+    private static void end(Throwable why) {
+        if (!(why instanceof EOFException)) {
+            System.err.println("a process of models ends: " + why);
         }
-        return all;
+        Runtime.getRuntime().halt(why instanceof EOFException ? 0 : 1);
     }
 
-    private static void run(ModelName model, VersionId version, Path file, List<ModelChannel> agent, int longest,
-            Duration patience) throws IOException {
-        ModelChannel first = agent.getFirst();
-        ModelSchema declared = TensorBytes.schema(first.read().bytes());
-        LoadedModel loaded;
-        try {
-            loaded = new OnnxRuntimeModels(patience, Optional.empty()).load(model, version, file, declared);
-        } catch (ModelLoadException e) {
-            first.send(ModelMessage.text(e.lasting() ? NEVER : NOT_NOW, e.why()));
-            return;
+    private void serve(Selector unused) throws IOException {
+        while (true) {
+            unused.select();
+            for (SelectionKey key : unused.selectedKeys()) {
+                key.cancel();
+                var agent = new ModelChannel((SocketChannel) key.channel().configureBlocking(true), Integer.MAX_VALUE);
+                Thread.ofPlatform().start(() -> answerAll(agent));
+            }
+            unused.selectedKeys().clear();
         }
-        var server = new ModelServer(model, version, loaded, longest);
-        agent.subList(1, agent.size()).forEach(other -> Thread.ofPlatform().start(() -> server.answerAll(other)));
-        first.send(new ModelMessage(0, TensorBytes.of(loaded.schema())));
-        first.send(new ModelMessage(0, loaded.answered().map(TensorBytes::of).filter(bytes -> bytes.length <= longest)
-                .orElse(new byte[0])));
-        server.answerAll(first);
     }
 
-    /** Answers to questions that came together leave together, but none waits for a question that takes long. */
     private void answerAll(ModelChannel agent) {
         var questions = new Questions(agent, System::nanoTime);
         try {
             while (true) {
-                ModelMessage question = questions.next();
-                boolean more;
-                try (var limit = limits.begin(Duration.ZERO, () -> flush(agent))) {
-                    ModelMessage answer = answer(question);
-                    more = questions.takeIn();
-                    agent.write(answer);
-                }
-                if (!more) {
-                    agent.flush();
+                ModelMessage message = questions.next();
+                switch (message.word()) {
+                    case LOAD -> load(message, agent);
+                    case UNLOAD -> unload(message, agent);
+                    default -> answer(message, questions, agent);
                 }
             }
-        } catch (EOFException e) {
-            Runtime.getRuntime().halt(0);
-        } catch (IOException e) {
-            System.err.println("the process of " + model + " " + version + " ends: " + e);
-            Runtime.getRuntime().halt(1);
+        } catch (IOException | RuntimeException | Error e) {
+            end(e);
         }
     }
 
-    private void flush(ModelChannel agent) {
+    private void load(ModelMessage message, ModelChannel agent) throws IOException {
+        int number = TensorBytes.number(message.bytes());
+        WantedVersion wanted = TensorBytes.wanted(message.bytes());
+        numbers.add(number);
+        try {
+            LoadedModel model = runtime.load(wanted.model(), wanted.version(), wanted.artifact(), wanted.declared());
+            loaded.put(number, model);
+            if (Files.size(wanted.artifact()) > LARGE_FILE) {
+                NativeHeap.trim();
+            }
+            agent.write(new ModelMessage(0, TensorBytes.of(model.schema())));
+            agent.send(new ModelMessage(0, model.answered().map(question -> TensorBytes.of(number, question))
+                    .filter(bytes -> bytes.length <= longest).orElse(new byte[0])));
+        } catch (ModelLoadException e) {
+            endIfMemoryIsShared(e);
+            agent.send(ModelMessage.text(e.lasting() ? NEVER : NOT_NOW, e.why()));
+        }
+    }
+
+    private void unload(ModelMessage message, ModelChannel agent) throws IOException {
+        int number = TensorBytes.number(message.bytes());
+        numbers.remove(number);
+        Optional.ofNullable(loaded.remove(number)).ifPresent(LoadedModel::close);
+        NativeHeap.trim();
+        agent.send(new ModelMessage(0, new byte[0]));
+    }
+
+    /** Another version may have taken the memory that one lacks. The agent then asks again where that cannot be. */
+    private void endIfMemoryIsShared(Throwable failure) {
+        if (numbers.size() > 1 && OnnxReason.noMemory(failure)) {
+            Runtime.getRuntime().halt(NO_MEMORY);
+        }
+    }
+
+    /** Answers to questions that came together leave together, but none waits for a question that takes long. */
+    private void answer(ModelMessage question, Questions questions, ModelChannel agent) throws IOException {
+        boolean more;
+        try (var limit = limits.begin(Duration.ZERO, () -> flush(agent))) {
+            ModelMessage answer = answer(question);
+            more = questions.takeIn();
+            agent.write(answer);
+        }
+        if (!more) {
+            agent.flush();
+        }
+    }
+
+    private static void flush(ModelChannel agent) {
         try {
             agent.flush();
         } catch (IOException e) {
-            System.err.println("an answer of " + model + " " + version + " does not reach the agent: " + e);
-            Runtime.getRuntime().halt(1);
+            end(e);
         }
     }
 
@@ -129,8 +170,8 @@ final class ModelServer {
         }
         long began = System.nanoTime();
         try {
-            List<Tensor> answer = loaded.infer(TensorBytes.question(question.bytes()),
-                    Duration.ofMillis(question.word()));
+            List<Tensor> answer = Objects.requireNonNull(loaded.get(TensorBytes.number(question.bytes())))
+                    .infer(TensorBytes.question(question.bytes()), Duration.ofMillis(question.word()));
             byte[] bytes = TensorBytes.of(answer);
             return bytes.length <= longest
                     ? new ModelMessage(-(int) Math.min(Integer.MAX_VALUE, (System.nanoTime() - began) / 1000), bytes)
@@ -139,8 +180,10 @@ final class ModelServer {
                                     + " can be given; ask for fewer rows at once, or give the agent a heap of 32 times the answer"
                                     + " (ALTHING_JVM_OPTS=-Xmx2g allows the most, about 64 MB)");
         } catch (InferenceException e) {
+            endIfMemoryIsShared(e);
             return ModelMessage.text(word(e.fault()), e.getMessage());
         } catch (RuntimeException | Error e) {
+            endIfMemoryIsShared(e);
             return ModelMessage.text(word(Fault.MODEL), "the model failed: " + e);
         }
     }

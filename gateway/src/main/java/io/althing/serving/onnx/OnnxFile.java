@@ -75,7 +75,7 @@ public final class OnnxFile {
      */
     static Optional<String> fault(Path file) throws IOException {
         if (!Files.isReadable(file)) {
-            return Optional.of("its file " + file + " is not there or not readable");
+            return Optional.of("its file '" + file.getFileName() + "' is not there or not readable");
         }
         Optional<String> other = otherKind(file);
         if (other.isPresent()) {

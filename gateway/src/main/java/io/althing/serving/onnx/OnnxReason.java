@@ -4,9 +4,11 @@ import ai.onnxruntime.OrtException;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.MissingValues;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What ONNX Runtime complains of, in one clause for people: without places in its source or on this machine, and with the remedy. */
 final class OnnxReason {
@@ -17,6 +19,8 @@ final class OnnxReason {
             .compile("/?onnxruntime(_src)?/\\S+:\\d+ (?:.*?\\)(?: const)? (?=[A-Z'\"])|\\S+ )?");
 
     private static final Pattern LOCALE = Pattern.compile("Failed to construct locale with name: ?([\\w.@-]+)");
+
+    private static final Pattern NO_MEMORY = Pattern.compile("bad_alloc|bad allocation|Failed to allocate memory");
 
     private record Known(Pattern said, String words) {}
 
@@ -76,6 +80,13 @@ final class OnnxReason {
     /** The locale that a model needs and this machine lacks, if the failure is that. */
     static Optional<String> missingLocale(OrtException e) {
         return LOCALE.matcher(said(e)).results().findFirst().map(found -> found.group(1));
+    }
+
+    /** Whether it failed for lack of memory, at bottom. */
+    static boolean noMemory(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof OutOfMemoryError
+                        || (cause instanceof OrtException own && NO_MEMORY.matcher(said(own)).find()));
     }
 
     private static String said(OrtException e) {

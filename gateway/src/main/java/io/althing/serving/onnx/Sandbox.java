@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts Java so that it sees no more than it needs: the system's libraries, its own settings and classes and the files of one model, read only; no
+ * Starts Java so that it sees no more than it needs: the system's libraries, its own settings and classes and the files that it is shown, read only; no
  * network, no other process, an empty environment, and no more memory than allowed. That is done by bubblewrap, if it is installed and may make
  * namespaces; without it the bound of memory and the empty environment remain.
  */
@@ -46,7 +46,7 @@ final class Sandbox {
         Optional<String> found = onPath("bwrap").filter(Sandbox::works);
         if (found.isEmpty()) {
             LOG.warn(
-                    "models run in processes of their own, but these can read this machine's files and reach its network: "
+                    "models run outside the agent's process, but can read this machine's files and reach its network: "
                             + "install bubblewrap (apt-get install bubblewrap), and let this user make namespaces");
         }
         return new Sandbox(found, memoryBytes);

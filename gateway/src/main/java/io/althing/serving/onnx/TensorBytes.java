@@ -1,5 +1,7 @@
 package io.althing.serving.onnx;
 
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.BinaryTensors;
 import io.althing.serving.oip.Datatype;
 import io.althing.serving.oip.InferRequest;
@@ -7,6 +9,7 @@ import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.Tensor;
 import io.althing.serving.oip.TensorSpec;
+import io.althing.serving.runtime.WantedVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +35,36 @@ final class TensorBytes {
         void write(DataOutputStream out) throws IOException;
     }
 
-    /** A question without its id. */
-    static byte[] of(InferRequest question) {
+    /** The number of a version in its process, with which all that the agent sends begins. */
+    static byte[] of(int number) {
+        return bytes(out -> out.writeInt(number));
+    }
+
+    static int number(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).getInt();
+    }
+
+    static byte[] of(int number, WantedVersion wanted) {
         return bytes(out -> {
+            out.writeInt(number);
+            text(out, wanted.model().value());
+            text(out, wanted.version().value());
+            text(out, wanted.artifact().toString());
+            out.write(of(wanted.declared()));
+        });
+    }
+
+    /** Of what the agent has written. */
+    static WantedVersion wanted(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(Integer.BYTES);
+        return new WantedVersion(new ModelName(text(in)), new VersionId(text(in)), Path.of(text(in)),
+                new ModelSchema(specs(in), specs(in)));
+    }
+
+    /** A question without its id. */
+    static byte[] of(int number, InferRequest question) {
+        return bytes(out -> {
+            out.writeInt(number);
             out.writeInt(question.outputs().size());
             for (String output : question.outputs()) {
                 text(out, output);
@@ -104,6 +135,7 @@ final class TensorBytes {
     /** @throws InferenceException if that is no question */
     static InferRequest question(byte[] bytes) throws InferenceException {
         return read(bytes, in -> {
+            in.position(Integer.BYTES);
             List<String> outputs = new ArrayList<>();
             for (int left = in.getInt(); left > 0; left--) {
                 outputs.add(text(in));

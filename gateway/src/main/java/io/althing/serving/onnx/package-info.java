@@ -1,4 +1,4 @@
-/** ONNX models, each version in a process of its own. */
+/** ONNX models in sandboxed processes, each of which runs one version or many. */
 @NullMarked
 package io.althing.serving.onnx;
 

@@ -14,7 +14,7 @@ public record Failure(int status, String message, Optional<Inbound> refusal) {
     }
 
     public static Failure loading(String model) {
-        return new Failure(503, "model '" + model + "' is not loaded yet after the agent's start; try again");
+        return new Failure(503, "model '" + model + "' is not loaded yet; try again");
     }
 
     public static Failure notServed(String model, Optional<String> version) {

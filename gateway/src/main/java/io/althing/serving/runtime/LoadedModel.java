@@ -7,6 +7,7 @@ import io.althing.serving.oip.Tensor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** A version ready to be asked. All methods but {@link #close} may be called by several threads at once. */
 public interface LoadedModel extends AutoCloseable {
@@ -25,6 +26,15 @@ public interface LoadedModel extends AutoCloseable {
      * @throws IllegalStateException if the handle is closed
      */
     List<Tensor> infer(InferRequest request, Duration patience) throws InferenceException;
+
+    /**
+     * As {@link #infer(InferRequest, Duration)}.
+     *
+     * @param waited told, perhaps several times, how many nanoseconds of it are not the version's own, as while it is loaded
+     */
+    default List<Tensor> infer(InferRequest request, Duration patience, LongConsumer waited) throws InferenceException {
+        return infer(request, patience);
+    }
 
     /** Answers a question for which nobody waits. */
     default List<Tensor> infer(InferRequest request) throws InferenceException {
@@ -56,6 +66,19 @@ public interface LoadedModel extends AutoCloseable {
     default boolean restarting() {
         return false;
     }
+
+    /** Whether questions wait until it is loaded again, for no fault of its own. */
+    default boolean loading() {
+        return false;
+    }
+
+    /** Why the process that the agent starts for it does not run; empty if it does, or there is none. */
+    default Optional<String> down() {
+        return Optional.empty();
+    }
+
+    /** Told what it does from now on, which may decide where it runs. Returns at once. */
+    default void serves(Role role) {}
 
     /** Frees it. To be called once no thread is asking; a second call does nothing. */
     @Override

@@ -17,6 +17,11 @@ public interface ModelRuntime extends AutoCloseable {
      */
     LoadedModel load(ModelName model, VersionId version, Path artifact, ModelSchema declared) throws ModelLoadException;
 
+    /** Loads a version that is about to get that role. */
+    default LoadedModel load(WantedVersion wanted, Role role) throws ModelLoadException {
+        return load(wanted.model(), wanted.version(), wanted.artifact(), wanted.declared());
+    }
+
     /** Loads a version of which nobody said what it reads and writes. */
     default LoadedModel load(ModelName model, VersionId version, Path artifact) throws ModelLoadException {
         return load(model, version, artifact, ModelSchema.UNKNOWN);

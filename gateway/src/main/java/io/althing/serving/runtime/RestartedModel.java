@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A version whose process is started again whenever it ends: at once if it ran for a while, else later each time. */
-public class RestartedModel<M extends LoadedModel> implements LoadedModel {
+public final class RestartedModel<M extends LoadedModel> implements LoadedModel {
     private static final Logger LOG = LoggerFactory.getLogger(RestartedModel.class);
     private static final Duration STEADY = Duration.ofMinutes(1);
     private static final long LONGEST_PAUSE = 60;
@@ -43,10 +43,15 @@ public class RestartedModel<M extends LoadedModel> implements LoadedModel {
     public record Life<M>(M model, CompletableFuture<String> end, Consumer<String> kill) {}
 
     public RestartedModel(Start<M> start, String name, ScheduledExecutorService clock) throws ModelLoadException {
+        this(start.start(), start, name, clock);
+    }
+
+    /** @param first may have ended */
+    public RestartedModel(Life<M> first, Start<M> start, String name, ScheduledExecutorService clock) {
         this.start = start;
         this.name = name;
         this.clock = clock;
-        this.life = start.start();
+        this.life = first;
         this.schema = life.model().schema();
         watch(life, 0);
     }
@@ -107,15 +112,15 @@ public class RestartedModel<M extends LoadedModel> implements LoadedModel {
         return schema;
     }
 
-    /** Why no process runs the version now; empty if one does. */
-    public final Optional<String> missing() {
+    @Override
+    public Optional<String> down() {
         return Optional.of(life.end()).filter(CompletableFuture::isDone).map(
                 end -> "its process does not run (" + end.join()
                         + "); the agent's log tells why it has not started again");
     }
 
     /** The model as it runs now, or ran last. */
-    public final M model() {
+    public M model() {
         if (closed) {
             throw new IllegalStateException("the model is closed");
         }

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,6 +48,47 @@ public final class VersionFiles {
             return beside.allMatch(other -> other.equals(folder) || other.endsWith(Examples.NAME));
         } catch (UncheckedIOException e) {
             throw e.getCause();
+        }
+    }
+
+    /** The bytes of all files of that version, its examples aside. */
+    public static long size(Path file) throws IOException {
+        long bytes = 0;
+        for (Path each : all(file)) {
+            bytes += each.endsWith(Examples.NAME) ? 0 : Files.size(each);
+        }
+        return bytes;
+    }
+
+    /**
+     * Lays out all files of that version once more.
+     *
+     * @param otherHome is made
+     * @return the file in it
+     */
+    public static Path linkAll(Path file, Path otherHome) throws IOException {
+        Path home = home(file);
+        for (Path each : all(file)) {
+            link(otherHome.resolve(home.relativize(each)), each.toRealPath());
+        }
+        return otherHome.resolve(home.relativize(file));
+    }
+
+    private static List<Path> all(Path file) throws IOException {
+        try (Stream<Path> tree = Files.walk(home(file), FileVisitOption.FOLLOW_LINKS)) {
+            return tree.filter(Files::isRegularFile).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Makes a hard link, or a copy where there are none, and the folders above it. */
+    public static void link(Path place, Path file) throws IOException {
+        Files.createDirectories(place.resolveSibling(""));
+        try {
+            Files.createLink(place, file);
+        } catch (UnsupportedOperationException | FileSystemException _) {
+            Files.copy(file, place);
         }
     }
 

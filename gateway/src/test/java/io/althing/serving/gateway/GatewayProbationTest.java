@@ -10,10 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.policy.Boundary;
 import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.route.OnProbation;
+import io.althing.serving.route.TrafficRouterContract;
 import io.althing.serving.runtime.FakeModels;
+import io.althing.serving.runtime.Role;
 import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
@@ -64,6 +67,29 @@ class GatewayProbationTest {
 
         assertThat(pairs()).isEqualTo("+");
         assertThat(bed.seen()).hasSize(2).allMatch(seen -> seen.key().version().equals(V2) && seen.request().failed());
+    }
+
+    @Test
+    void versions_learn_what_they_do_for_the_traffic() {
+        assertThat(bed.models().roles).isEqualTo(Map.of(V1, Role.RESERVE, V2, Role.PROBATION));
+        bed.gateway().probation(DIGITS, Optional.empty());
+        assertThat(bed.models().roles).isEqualTo(Map.of(V1, Role.RESERVE, V2, Role.STABLE));
+        bed.gateway().apply(TrafficRouterContract.canary(2, TrafficRouterContract.FIRST, 100));
+        assertThat(bed.models().roles).isEqualTo(Map.of(V1, Role.COMPARED, V2, Role.COMPARED));
+    }
+
+    @Test
+    void a_request_that_finds_its_version_loading_counts_against_none() throws Exception {
+        bed.models().mood(V2, FakeModels.Mood.LOADS);
+        assertThat(GatewayBed.header(bed.infer(), "althing-fallback")).isEqualTo("restarting");
+        bed.models().mood(V1, FakeModels.Mood.LOADS);
+        assertThat(bed.infer().statusCode()).isEqualTo(503);
+        bed.gateway().probation(DIGITS, Optional.empty());
+        assertThat(bed.infer().body()).contains("is not loaded yet");
+
+        assertThat(pairs()).isEmpty();
+        assertThat(bed.seen()).singleElement().matches(seen -> !seen.request().counts() && !seen.request().failed());
+        assertThat(bed.turnedAway()).hasSize(2);
     }
 
     /** The next request is drawn. */

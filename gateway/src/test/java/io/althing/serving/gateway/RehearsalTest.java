@@ -8,7 +8,6 @@ import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.Tensor;
-import io.althing.serving.onnx.ModelProcess;
 import io.althing.serving.runtime.LoadedModel;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -191,7 +190,7 @@ class RehearsalTest {
         Path recording = Files.writeString(directory.resolve("recorded.jsonl"), labelled("\"stays\""));
         Duration patience = Duration.ofSeconds(1);
         Answers ended = number -> {
-            throw ModelProcess.gone("signal 9 ended it");
+            throw new InferenceException(InferenceException.Fault.MODEL, "signal 9 ended it");
         };
 
         assertThatThrownBy(() -> Rehearsal.of(new Model(ended, true), recording, patience))

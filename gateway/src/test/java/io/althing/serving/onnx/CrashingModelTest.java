@@ -9,7 +9,6 @@ import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.ModelLoadException;
-import io.althing.serving.runtime.TimeLimits;
 import io.althing.serving.runtime.WantedVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -18,7 +17,6 @@ import java.io.OutputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -35,9 +33,7 @@ class CrashingModelTest {
             return new Crashed();
         };
 
-        assertThatThrownBy(
-                () -> ModelProcess.start(crashing, directory.resolve("s"), 1, new TimeLimits(), Duration.ZERO,
-                        new WantedVersion(DIGITS, V1, directory, ModelSchema.UNKNOWN)))
+        assertThatThrownBy(() -> ModelProcessesTest.loaded(crashing, directory))
                 .hasMessageContaining("exit code 1, as when ONNX Runtime crashes");
     }
 
@@ -107,6 +103,11 @@ class CrashingModelTest {
         @Override
         public int exitValue() {
             return 1;
+        }
+
+        @Override
+        public long pid() {
+            return -1;
         }
 
         @Override

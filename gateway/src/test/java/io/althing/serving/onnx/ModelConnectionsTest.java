@@ -1,14 +1,10 @@
 package io.althing.serving.onnx;
 
-import static io.althing.serving.route.TrafficRouterContract.DIGITS;
-import static io.althing.serving.route.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.ModelLoadException;
-import io.althing.serving.runtime.TimeLimits;
-import io.althing.serving.runtime.WantedVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,6 +40,11 @@ class ModelConnectionsTest {
         @Override
         public CompletableFuture<Process> onExit() {
             return exit;
+        }
+
+        @Override
+        public long pid() {
+            return -1;
         }
 
         @Override
@@ -89,8 +90,8 @@ class ModelConnectionsTest {
         }
     }
 
-    private ModelProcess start(ModelMessage... said) throws ModelLoadException {
-        return ModelProcess.start((socket, times) -> {
+    private ModelSession start(ModelMessage... said) throws IOException, ModelLoadException {
+        return ModelProcessesTest.loaded((socket, times) -> {
             for (int i = 0; i < times; i++) {
                 sockets.add(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
             }
@@ -98,14 +99,13 @@ class ModelConnectionsTest {
                 new ModelChannel(sockets.getFirst(), 0).send(message);
             }
             return new Idle();
-        }, directory.resolve("s"), 2, new TimeLimits(), Duration.ZERO,
-                new WantedVersion(DIGITS, V1, directory, ModelSchema.UNKNOWN));
+        }, directory);
     }
 
     private void assertClosedByTheAgent() throws IOException {
         for (SocketChannel socket : sockets) {
             socket.configureBlocking(false);
-            socket.read(ByteBuffer.allocate(100));
+            socket.read(ByteBuffer.allocate(1000));
             assertThat(socket.read(ByteBuffer.allocate(1))).isEqualTo(-1);
         }
     }

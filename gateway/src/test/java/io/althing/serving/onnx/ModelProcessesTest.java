@@ -2,6 +2,7 @@ package io.althing.serving.onnx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -40,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 public class ModelProcessesTest extends ModelRuntimeContract {
+    static final Poll SOON = Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1));
     private static final InferRequest QUESTION = rows(1);
 
     private final ModelProcesses processes;
@@ -61,6 +64,26 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     @Override
     protected ModelRuntime runtime(Path artifact) {
         return processes;
+    }
+
+    private static ModelProcesses processes(Duration patience, Path temporary) {
+        return new ModelProcesses(new ModelProcesses.Settings(1L << 30, patience, true, temporary, System::nanoTime),
+                new ModelMemory());
+    }
+
+    /** The digits in a process that the test starts. */
+    static ModelSession loaded(ModelProcess.Starter starter, Path directory) throws IOException, ModelLoadException {
+        Path own = Files.createTempDirectory(directory, "");
+        Path file = fixture(Files.createDirectory(own.resolve("version")));
+        ModelSession session = ModelProcess.start(starter, own.resolve("s"), own,
+                new ModelProcess.Terms(1, new TimeLimits(), Duration.ZERO, 1L << 30)).first(0, Optional.empty());
+        try {
+            session.load(new WantedVersion(DIGITS, V1, file, ModelSchema.UNKNOWN));
+            return session;
+        } catch (ModelLoadException e) {
+            session.close();
+            throw e;
+        }
     }
 
     private static List<ProcessHandle> running() {
@@ -79,7 +102,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     @Test
     void temporary_files_may_lie_under_a_relative_path_and_be_removed_by_the_system() throws Exception {
         Path relative = Files.createDirectories(Path.of("target", "swept"));
-        try (var own = new ModelProcesses(1L << 30, Duration.ofSeconds(10), relative)) {
+        try (var own = processes(Duration.ofSeconds(10), relative)) {
             Trees.delete(relative);
             try (LoadedModel model = own.load(DIGITS, V1, fixture(directory))) {
                 assertThat(model.infer(QUESTION)).hasSize(1);
@@ -91,7 +114,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     void temporary_files_may_lie_under_a_path_of_few_letters_and_many_bytes() throws Exception {
         assumeThat(System.getProperty("sun.jnu.encoding")).as("what this system calls its files").startsWith("UTF");
         Path near = Files.createTempDirectory(Path.of("/tmp"), "");
-        try (var own = new ModelProcesses(1L << 30, Duration.ofSeconds(10), near.resolve("\u044f".repeat(40)));
+        try (var own = processes(Duration.ofSeconds(10), near.resolve("\u044f".repeat(40)));
                 LoadedModel model = own.load(DIGITS, V1, fixture(directory))) {
             assertThat(model.infer(QUESTION)).hasSize(1);
         } finally {
@@ -123,7 +146,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     @Tag("long")
     void a_process_is_killed_and_started_again_when_it_has_had_the_whole_time_however_late_a_request_began()
             throws Exception {
-        try (var brisk = new ModelProcesses(1L << 30, Duration.ofMillis(200));
+        try (var brisk = new ModelProcesses(1L << 30, Duration.ofMillis(200), true, new ModelMemory());
                 LoadedModel model = brisk.load(DIGITS, V1, fixture(directory))) {
             for (ProcessHandle child : running()) {
                 new ProcessBuilder("kill", "-STOP", "" + child.pid()).start().waitFor();
@@ -167,8 +190,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
                 }
             }).get();
 
-            Thread.sleep(ModelLine.LONGEST_WAIT);
-            assertThat(loop.submit(() -> model.line(loop)).get()).isEmpty();
+            assertThat(SOON.until(() -> loop.submit(() -> model.line(loop)).get().isEmpty())).isTrue();
 
             running().forEach(ProcessHandle::destroyForcibly);
             for (int i = 0; i < 3; i++) {
@@ -247,13 +269,10 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     @Test
     void a_process_whose_answer_the_agent_has_no_room_for_is_ended_and_that_is_said() throws Exception {
         ModelProcess.Starter liar = (socket, times) -> java(Liar.class, socket.toString(), "" + times,
-                "" + (ModelProcess.LONGEST_ANSWER + 1));
-        var wanted = new WantedVersion(DIGITS, V1, directory, ModelSchema.UNKNOWN);
-        String why = "it sent a message of " + (ModelProcess.LONGEST_ANSWER + 1) + " bytes; at most";
-        try (var byThread = ModelProcess.start(liar, directory.resolve("a"), 1, new TimeLimits(), Duration.ZERO,
-                wanted);
-                var byLoop = ModelProcess.start(liar, directory.resolve("b"), 1, new TimeLimits(), Duration.ZERO,
-                        wanted);
+                "" + (ModelConnections.LONGEST_ANSWER + 1));
+        String why = "it sent a message of " + (ModelConnections.LONGEST_ANSWER + 1) + " bytes; at most";
+        try (var byThread = loaded(liar, directory);
+                var byLoop = loaded(liar, directory);
                 EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())) {
             assertThatThrownBy(() -> byThread.infer(QUESTION)).hasMessageContaining(why);
 
@@ -270,11 +289,9 @@ public class ModelProcessesTest extends ModelRuntimeContract {
 
     @Test
     void who_asks_for_more_than_the_agent_has_room_for_is_told_so_and_the_process_serves_on() throws Exception {
-        Path file = fixture(directory);
-        ModelProcess.Starter small = (socket, times) -> java(ModelServer.class, DIGITS.value(), V1.value(),
-                file.toString(), socket.toString(), "" + times, "1000", "10000");
-        try (var model = ModelProcess.start(small, directory.resolve("s"), 1, new TimeLimits(), Duration.ZERO,
-                new WantedVersion(DIGITS, V1, file, ModelSchema.UNKNOWN))) {
+        ModelProcess.Starter small = (socket, times) -> java(ModelServer.class, socket.toString(), "" + times, "1000",
+                "10000");
+        try (var model = loaded(small, directory)) {
             assertThatThrownBy(() -> model.infer(rows(1000))).isInstanceOfSatisfying(InferenceException.class,
                     e -> assertThat(e.fault()).isEqualTo(InferenceException.Fault.REQUEST))
                     .hasMessageContaining("at most 1000 can be given; ask for fewer rows at once");
@@ -292,16 +309,8 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     }
 
     public static void awaitAnswer(LoadedModel model, InferRequest question) throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-        while (true) {
-            try {
-                assertThat(model.infer(question)).hasSize(1);
-                return;
-            } catch (InferenceException e) {
-                assertThat(System.nanoTime()).as(e.getMessage()).isLessThan(end);
-                Thread.sleep(50);
-            }
-        }
+        SOON.until(() -> catchThrowableOfType(InferenceException.class, () -> model.infer(question)) == null);
+        assertThat(model.infer(question)).hasSize(1);
     }
 
     /** What code in a model could try. */
@@ -373,7 +382,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
         Process process = Sandbox.of(512L << 20).start(List.of(), Littering.class.getName(), List.of());
         Path left = Path.of(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
 
-        Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(left));
+        SOON.until(() -> !Files.exists(left));
         assertThat(left).doesNotExist();
     }
 }

@@ -3,6 +3,7 @@ package io.althing.serving.onnx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ai.onnxruntime.OrtSession;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.Rows;
@@ -11,6 +12,7 @@ import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.ModelRuntime;
 import io.althing.serving.runtime.ModelRuntimeContract;
+import io.althing.time.Poll;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OnnxRuntimeModelsTest extends ModelRuntimeContract {
@@ -113,13 +116,13 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
         }
     }
 
-    /** A process that is told to stop while a model runs, and takes a second to do so. */
+    /** A process that is told to stop while a model runs, and does so when the run has ended. */
     static final class Stopped {
         private Stopped() {}
 
         public static void main(String[] args) throws Exception {
             LoadedModel model = new OnnxRuntimeModels().load(DIGITS, V1, Path.of(args[0]));
-            Thread.ofPlatform().daemon(true).start(() -> {
+            Thread runs = Thread.ofPlatform().daemon(true).start(() -> {
                 try {
                     model.infer(rounds(2e9f), Duration.ofMillis(1500));
                 } catch (InferenceException e) {
@@ -128,10 +131,13 @@ class OnnxRuntimeModelsTest extends ModelRuntimeContract {
                     System.out.println("closed");
                 }
             });
-            Thread.sleep(500);
+            Poll.every(Duration.ofMillis(10)).atMost(Duration.ofMinutes(1)).until(() -> !runs.isAlive() || Stream
+                    .of(runs.getStackTrace()).findFirst()
+                    .filter(top -> top.isNativeMethod() && top.getClassName().equals(OrtSession.class.getName()))
+                    .isPresent());
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 try {
-                    Thread.sleep(2000);
+                    runs.join();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

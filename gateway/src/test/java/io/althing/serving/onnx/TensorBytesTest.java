@@ -34,7 +34,7 @@ class TensorBytesTest {
     @Test
     void tensors_of_every_type_arrive_as_they_were() throws Exception {
         InferRequest question = TensorBytes
-                .question(TensorBytes.of(new InferRequest(Optional.empty(), ALL, List.of("x", "y"))));
+                .question(TensorBytes.of(7, new InferRequest(Optional.empty(), ALL, List.of("x", "y"))));
 
         assertThat(question.outputs()).containsExactly("x", "y");
         assertThat(question.inputs()).usingRecursiveComparison(BY_VALUES).isEqualTo(ALL);

@@ -26,7 +26,7 @@ public final class FakeModels implements ModelRuntime {
 
     /** How a version behaves from its next request on. */
     public enum Mood {
-        ANSWERS, AWAY, BUSY, BUSY_LATE, FAILS, GIVES_NAN, HANGS, REFUSES, RESTARTS, THROWS
+        ANSWERS, AWAY, BUSY, BUSY_LATE, FAILS, GIVES_NAN, HANGS, LOADS, REFUSES, RESTARTS, THROWS
     }
 
     private final Map<VersionId, Mood> moods = new ConcurrentHashMap<>();
@@ -35,6 +35,7 @@ public final class FakeModels implements ModelRuntime {
     private final Map<VersionId, CompletableFuture<Void>> freedAlone = new ConcurrentHashMap<>();
     public final AtomicInteger open = new AtomicInteger();
     public final Map<VersionId, AtomicInteger> asked = new ConcurrentHashMap<>();
+    public final Map<VersionId, Role> roles = new ConcurrentHashMap<>();
 
     public void mood(VersionId version, Mood mood) {
         moods.put(version, mood);
@@ -104,7 +105,7 @@ public final class FakeModels implements ModelRuntime {
                 case ANSWERS, GIVES_NAN, RESTARTS -> {
                 }
                 case AWAY -> throw new InferenceException(Fault.AWAY, "its server cannot be reached");
-                case BUSY -> throw new InferenceException(Fault.BUSY, "its server has too many requests");
+                case BUSY, LOADS -> throw new InferenceException(Fault.BUSY, "its server has too many requests");
                 case BUSY_LATE -> {
                     hang();
                     throw new InferenceException(Fault.BUSY, "it waited too long in its server's queue");
@@ -127,6 +128,16 @@ public final class FakeModels implements ModelRuntime {
         @Override
         public boolean restarting() {
             return moods.get(version) == Mood.RESTARTS;
+        }
+
+        @Override
+        public boolean loading() {
+            return moods.get(version) == Mood.LOADS;
+        }
+
+        @Override
+        public void serves(Role role) {
+            roles.put(version, role);
         }
 
         private void hang() {

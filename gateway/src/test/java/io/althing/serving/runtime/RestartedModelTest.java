@@ -89,9 +89,9 @@ class RestartedModelTest {
     @Test
     void a_version_whose_process_has_ended_is_missing_for_a_rollback() throws Exception {
         RestartedModel<LoadedModel> model = started();
-        assertThat(model.missing()).isEmpty();
+        assertThat(model.down()).isEmpty();
         lives.element().complete("signal 9 ended it");
-        assertThat(model.missing().orElseThrow()).contains("signal 9 ended it");
+        assertThat(model.down().orElseThrow()).contains("signal 9 ended it");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.althing.registry.values.VersionId;
 import io.althing.serving.backend.Runner;
 import io.althing.serving.gateway.Rehearsal;
 import io.althing.serving.runtime.ModelLoadException;
+import io.althing.serving.runtime.Role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +50,15 @@ public final class HostByModel implements VersionHost {
 
     @Override
     public void install(ModelVersion version) throws IOException, ModelLoadException {
+        install(version, Role.RESERVE);
+    }
+
+    @Override
+    public void installCanary(ModelVersion version) throws IOException, ModelLoadException {
+        install(version, Role.COMPARED);
+    }
+
+    private void install(ModelVersion version, Role role) throws IOException, ModelLoadException {
         Optional<Runner> runner = backends.hold(version.model(), version.version()).runner();
         VersionHost host = backends.steering(version.model()).host();
         host.install(version);
@@ -56,7 +66,7 @@ public final class HostByModel implements VersionHost {
             return;
         }
         try {
-            gateway.install(version, link.registration(version.model(), version.version()), runner.get());
+            gateway.install(version, link.registration(version.model(), version.version()), runner.get(), role);
         } catch (ModelLoadException e) {
             host.release(version.model(), version.version());
             throw e;

@@ -37,6 +37,11 @@ public interface VersionHost {
      */
     void install(ModelVersion version) throws IOException, ModelLoadException;
 
+    /** The same for a version that is about to be judged, and whose crash should meet no other version. */
+    default void installCanary(ModelVersion version) throws IOException, ModelLoadException {
+        install(version);
+    }
+
     /**
      * Frees an installed version's memory and files once its last request is answered; does nothing if traffic still names it.
      *

@@ -43,13 +43,15 @@ import java.util.stream.Stream;
  *        region's key, so its token stays in the region. Default: those that its node names.
  * @param backends Where models run, who splits their traffic, and where their numbers come from. The first entry that selects a model applies, and
  *        inherits nothing. Default: ONNX in the agent.
+ * @param totalModelMemory The MiB of all ONNX processes together. Above it, idle versions are unloaded until they are asked again. Range: 256 or
+ *        more. Default: three quarters of the container's or machine's memory, less the agent's heap.
  */
 public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
         Optional<Operations> operations,
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
         Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests,
-        Optional<List<URI>> otherNodes, Optional<List<BackendConfig>> backends) {
+        Optional<List<URI>> otherNodes, Optional<List<BackendConfig>> backends, Optional<Integer> totalModelMemory) {
     private static final String HOSTNAME = "$hostname";
 
     /** @throws IllegalArgumentException if a name or an address is none, two listeners have one address, or a model could not live in its memory */
@@ -64,6 +66,10 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         ConfigFile.requireAddress("api", api);
         otherNodes.ifPresent(nodes -> nodes.forEach(address -> ConfigFile.requireAddress("otherNodes", address)));
         var _ = others(upstream, command, upstreamRequests, modelMemory, router, prometheus);
+        if (totalModelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
+            throw new IllegalArgumentException(
+                    "totalModelMemory must be 256 (MiB) or more, not " + totalModelMemory.get());
+        }
         operations.ifPresent(own -> requireApart(own.address(), gateway));
     }
 
@@ -75,7 +81,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         return new BackendConfig(Optional.of(List.of("*")), Optional.empty(), upstream.filter(_ -> served),
                 Optional.empty(), command.filter(_ -> served), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), upstreamRequests.filter(_ -> served),
-                modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty(),
+                modelMemory.filter(_ -> served && upstream.isEmpty()), Optional.empty(), router, prometheus,
+                Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
@@ -89,13 +96,19 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     public AgentConfig withModelsOf(AgentConfig other) {
         return new AgentConfig(region, api, token, key, policy, data, gateway, operations, other.upstream, other.router,
                 other.prometheus, authorities, other.command, other.modelMemory, name, other.upstreamRequests,
-                otherNodes, other.backends);
+                otherNodes, other.backends, other.totalModelMemory);
     }
 
     /** This, with another list of {@code backends}. */
     public AgentConfig with(List<BackendConfig> entries) {
         return new AgentConfig(region, api, token, key, policy, data, gateway, operations, upstream, router, prometheus,
-                authorities, command, modelMemory, name, upstreamRequests, otherNodes, Optional.of(entries));
+                authorities, command, modelMemory, name, upstreamRequests, otherNodes, Optional.of(entries),
+                totalModelMemory);
+    }
+
+    /** Empty for the usual limit. */
+    public Optional<Long> totalModelBytes() {
+        return totalModelMemory.map(mebibytes -> (long) mebibytes << 20);
     }
 
     /** Fields that were given and say how the agent serves models, which it does not where a router of the user's own splits the traffic. */
@@ -289,7 +302,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),
                 config.command, config.modelMemory, name(file, config.name), config.upstreamRequests, config.otherNodes,
-                config.backends.map(all -> all.stream().map(entry -> entry.beside(here)).toList()));
+                config.backends.map(all -> all.stream().map(entry -> entry.beside(here)).toList()),
+                config.totalModelMemory);
     }
 
     private static Optional<String> name(Path file, Optional<String> written) throws ConfigException {

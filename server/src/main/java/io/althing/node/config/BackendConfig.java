@@ -45,7 +45,9 @@ import java.util.stream.Stream;
  * @param timeoutSeconds How long the server may take for an answer. Range: 1 to 3600. Default: the gateway's; 600 for {@code openai}.
  * @param upstreamRequests How many requests the server gets at a time for each version. Range: 1 to 64, or to 8192 for {@code openai}. Default: found
  *        by the gateway; 8192 for {@code openai}.
- * @param modelMemory For ONNX in the agent: the MiB that each version's process may use. Range: 256 or more. Default: 4096.
+ * @param modelMemory For ONNX in the agent: the MiB that one process may use. A version that needs all of it gets a process of its own. Range: 256 or
+ *        more. Default: 4096.
+ * @param ownProcess For ONNX in the agent: no version of these models shares a process. Default: {@code false}.
  * @param router Your own service, which gets the target weights by POST, runs the versions and splits the traffic. An entry has at most one of
  *        {@code upstream}, {@code router}, {@code envoy}, {@code haproxy}, {@code verdicts} and {@code kubernetes}.
  * @param prometheus Reads this entry's requests, errors and latencies from Prometheus. It has the fields of the top-level {@code prometheus}.
@@ -60,7 +62,8 @@ import java.util.stream.Stream;
 public record BackendConfig(Optional<List<String>> models, Optional<List<String>> tags, Optional<URI> upstream,
         Optional<Protocol> protocol, Optional<List<String>> command, Optional<String> servedAs,
         Optional<Path> credentials, Optional<Integer> loadSeconds, Optional<Integer> timeoutSeconds,
-        Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
+        Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<Boolean> ownProcess,
+        Optional<URI> router,
         Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai,
         Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy, Optional<VerdictsConfig> verdicts,
         Optional<KubernetesConfig> kubernetes) {
@@ -92,6 +95,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         refuse("upstream", upstream, kubernetes.isPresent(), "beside kubernetes, whose workloads are the servers");
         refuse("upstream", upstream, routers > 0, "where a proxy sends the requests to the servers");
         refuse("modelMemory", modelMemory, upstream.isPresent() || routers > 0, "unless the agent runs ONNX");
+        refuse("ownProcess", ownProcess, upstream.isPresent() || routers > 0, "unless the agent runs ONNX");
         refuse("loadSeconds", loadSeconds, verdicts.isPresent(), "beside verdicts");
         refuse("loadSeconds", loadSeconds, upstream.isEmpty() && routers == 0, "without upstream or router");
         boolean generates = protocol.equals(Optional.of(Protocol.OPENAI));
@@ -112,6 +116,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
     /** Has these models asked at a server that is there. */
     public static BackendConfig of(List<String> models, Protocol protocol, URI upstream) {
         return new BackendConfig(Optional.of(models), Optional.empty(), Optional.of(upstream), Optional.of(protocol),
+                Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -163,7 +168,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         }
         if (upstream.isEmpty() && kubernetes.isEmpty()) {
             return Optional.of(new Backend.Onnx(
-                    modelMemory.map(mebibytes -> (long) mebibytes << 20).orElse(ModelProcesses.USUAL_MEMORY), timeout));
+                    modelMemory.map(mebibytes -> (long) mebibytes << 20).orElse(ModelProcesses.USUAL_MEMORY), timeout,
+                    !ownProcess.orElse(false)));
         }
         Protocol spoken = protocol.orElse(Protocol.OIP);
         URI address = upstream.orElse(URI.create(spoken == Protocol.OPENAI ? "http://workload/v1" : "http://workload"));
@@ -189,6 +195,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
     BackendConfig beside(Path file) {
         return new BackendConfig(models, tags, upstream, protocol, command, servedAs,
                 credentials.map(file::resolveSibling), loadSeconds, timeoutSeconds, upstreamRequests, modelMemory,
+                ownProcess,
                 router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))),
                 envoy.map(own -> own.beside(file)), haproxy, verdicts.map(own -> own.beside(file)),
                 kubernetes.map(own -> own.beside(file)));
