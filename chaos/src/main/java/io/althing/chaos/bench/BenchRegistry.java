@@ -45,8 +45,8 @@ public final class BenchRegistry implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "3", description = "how many times A-B-B-A (default: ${DEFAULT-VALUE})")
     private int rounds = 3;
 
-    @Option(names = "--warm-up", defaultValue = "90", description = "seconds of load on each before the first round (default: ${DEFAULT-VALUE})")
-    private int warmUp = 90;
+    @Option(names = "--warm-up", defaultValue = "180", description = "the most seconds of load on each before the first round; it ends sooner once the rates have settled (default: ${DEFAULT-VALUE})")
+    private int warmUp = 180;
 
     @Option(names = "--data", defaultValue = "target/bench", paramLabel = "DIR", description = "on the disk to be measured (default: ${DEFAULT-VALUE})")
     private Path data = Path.of("");
@@ -133,13 +133,14 @@ public final class BenchRegistry implements Callable<Integer> {
             throws IOException, InterruptedException {
         var plan = plan();
         try (LoadGenerator generator = new LoadGenerator(0)) {
-            Map<String, Map<Cell, BenchFigures>> figures = new RegistryBench(cells(), plan, this::progress)
-                    .run(contenders, generator);
+            var bench = new RegistryBench(cells(), plan, this::progress);
+            WarmUp warm = bench.warmUp(contenders, generator);
+            Map<String, Map<Cell, BenchFigures>> figures = bench.run(contenders, generator);
             progress("reading the audit log back");
             NodeStatus leader = althing.cluster().status(althing.cluster().awaitLeader()).orElseThrow();
             AuditReadBack.Tally audit = AuditReadBack.compare(althing.cluster().api(leader.node()),
                     leader.auditSize(), AlthingContender.REQUEST_ID, althing.written());
-            return new RegistryReport(figures, audit, althing.written().cardinality(), plan, etcdVersion);
+            return new RegistryReport(figures, audit, althing.written().cardinality(), plan, warm, etcdVersion);
         }
     }
 

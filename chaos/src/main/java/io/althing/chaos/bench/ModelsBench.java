@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,21 +37,30 @@ final class ModelsBench {
     private static final List<String> COMPARED = List.of("name", "version", "source", "run_id", "current_stage", "key",
             "value",
             "creation_timestamp", "last_updated_timestamp");
+    private static final Duration WARMING = Duration.ofMillis(750);
 
     private final LoopbackCluster cluster;
+    private final String token;
+    private final List<WarmUp> warmUps = new ArrayList<>();
     private final Optional<MlflowServer> mlflow;
     private final LoadGenerator generator;
     private final RegistryBench.Plan plan;
     private final Consumer<String> progress;
 
     private enum Server {
-        ALTHING, MLFLOW
+        ALTHING, MLFLOW;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     ModelsBench(LoopbackCluster cluster, Optional<MlflowServer> mlflow, LoadGenerator generator,
             RegistryBench.Plan plan,
-            Consumer<String> progress) {
+            Consumer<String> progress) throws InterruptedException {
         this.cluster = cluster;
+        this.token = UsualCluster.issueToken(cluster);
         this.mlflow = mlflow;
         this.generator = generator;
         this.plan = plan;
@@ -72,7 +83,7 @@ final class ModelsBench {
             figures.put("memory of mlflow, MiB", mebibytes(pids(Server.MLFLOW)));
         }
         snapshotAndRestart(figures);
-        return new ModelsReport(population, mlflow.flatMap(MlflowServer::version), rows, figures);
+        return new ModelsReport(population, mlflow.flatMap(MlflowServer::version), rows, figures, warmUps);
     }
 
     /** New nodes build the audit log's index, which would take the processors from the first loads. Waits half an hour at most. */
@@ -96,7 +107,7 @@ final class ModelsBench {
         Query.Request request = query.requests().apply(generator.draw());
         Set<List<List<String>>> answers = new LinkedHashSet<>();
         for (Server server : servers(query)) {
-            JsonNode answer = new ObjectMapper().readTree(request.sendTo(port(server), cluster.token()));
+            JsonNode answer = new ObjectMapper().readTree(request.sendTo(port(server), token));
             answers.add(COMPARED.stream().map(field -> values(answer, field).toList()).toList());
         }
         if (answers.size() > 1) {
@@ -115,10 +126,8 @@ final class ModelsBench {
     }
 
     private List<ModelsReport.Row> measure(List<Query> queries) throws IOException, InterruptedException {
-        progress.accept("althing warms up");
-        for (Query query : queries) {
-            pass(Server.ALTHING, query, query.connections().getLast(),
-                    plan.warmUp().multipliedBy(3).dividedBy(8L * queries.size()));
+        if (!queries.isEmpty()) {
+            warmUps.add(warmUp(queries));
         }
         List<ModelsReport.Row> rows = new ArrayList<>();
         for (Query query : queries) {
@@ -139,10 +148,22 @@ final class ModelsBench {
         return rows;
     }
 
+    private WarmUp warmUp(List<Query> queries) throws IOException, InterruptedException {
+        Duration time = Collections.min(List.of(plan.measured(), WARMING));
+        return WarmUp.of(queries.stream().flatMap(query -> servers(query).stream()).distinct().toList(), server -> {
+            List<Double> rates = new ArrayList<>();
+            for (Query query : queries) {
+                if (servers(query).contains(server)) {
+                    rates.add(pass(server, query, query.connections().getLast(), time).perSecond());
+                }
+            }
+            return rates;
+        }, time.plus(time.dividedBy(3)).multipliedBy(queries.size()), plan.warmUp(), progress);
+    }
+
     /** It begins with a third of the time unmeasured. One caller waits for its last answer, however long that takes. */
     private ModelsReport.Passes pass(Server server, Query query, int connections, Duration time)
             throws IOException, InterruptedException {
-        String token = cluster.token();
         if (connections > 1) {
             Measurement measured = generator
                     .run(new Load(new InetSocketAddress(InetAddress.getLoopbackAddress(), port(server)),

@@ -36,7 +36,7 @@ final class ModelsOptions {
     @Option(names = "--port", paramLabel = "PORT", description = "the first of seven ports on loopback; nodes on other ports are filled anew (default: 24000)")
     private int port = 24_000;
 
-    @Option(names = "--load", paramLabel = "TEXT", description = "only the loads whose names have this text, such as 'alias get'; may be repeated. They share the warm-up")
+    @Option(names = "--load", paramLabel = "TEXT", description = "only the loads whose names have this text, such as 'alias get'; may be repeated")
     private List<String> loads = new ArrayList<>();
 
     ModelsReport measure(Path data, List<String> flags, boolean besideMlflow, RegistryBench.Plan plan,

@@ -17,8 +17,10 @@ import org.HdrHistogram.Histogram;
  *
  * @param mlflow its version, if it took part
  * @param figures by a name that ends with the unit
+ * @param warmUps before the reads, and before the writes
  */
-record ModelsReport(Population population, Optional<String> mlflow, List<Row> rows, Map<String, Double> figures) {
+record ModelsReport(Population population, Optional<String> mlflow, List<Row> rows, Map<String, Double> figures,
+        List<WarmUp> warmUps) {
     /** Of the large model's median against a small one's; the rest is noise. */
     private static final double MOST_GROWTH = 1.5;
 
@@ -102,6 +104,7 @@ record ModelsReport(Population population, Optional<String> mlflow, List<Row> ro
             row.althing().into(load.putObject("althing"));
             row.mlflow().ifPresent(passes -> passes.into(load.putObject("mlflow")));
         }
+        json.put("settled", warmUps.stream().allMatch(warmUp -> warmUp.rising().isEmpty()));
         figures.forEach(json.putObject("figures")::put);
         goals().forEach(goal -> json.withArrayProperty("goals").addObject().put("name", goal.name())
                 .put("measured", goal.measured())
@@ -118,6 +121,7 @@ record ModelsReport(Population population, Optional<String> mlflow, List<Row> ro
         loads.print(out, "");
         out.println();
         figures.forEach((name, value) -> out.printf(Locale.ROOT, "%s: %.1f%n", name, value));
+        warmUps.forEach(out::println);
         out.println();
         var table = new TextTable("GOAL", "MEASURED", "REQUIRED", "");
         goals().forEach(goal -> table.row(goal.name(), String.format(Locale.ROOT, "%.1f", goal.measured()),

@@ -74,7 +74,7 @@ record Query(String name, int goal, List<Integer> connections, LongFunction<Requ
     private static List<Query> gets(Population all) {
         List<Query> gets = new ArrayList<>();
         gets.add(
-                new Query("alias get, any model", 50, ALSO_MANY, among(all.models(), model -> alias(all.name(model)))));
+                new Query("alias get, any model", 60, ALSO_MANY, among(all.models(), model -> alias(all.name(model)))));
         gets.add(new Query("version get, any version", 0, ONE,
                 among(all.versions(), place -> version(all.version(place).model(), all.version(place).number()))));
         gets.addAll(smallAndLarge(all, "alias get", Query::alias));

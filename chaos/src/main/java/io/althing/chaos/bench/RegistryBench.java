@@ -6,16 +6,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Measures contenders in turn under the same loads, A-B-B-A, so that what the machine does besides meets both alike. Both run all the
  * time; the one that is not asked rests.
  */
 final class RegistryBench {
-    private static final Duration SETTLING = Duration.ofMillis(500);
-    private static final int WARM_UP_CONNECTIONS = 64;
+    private static final Duration SETTLING = Duration.ofMillis(200);
+    private static final Load.Window WARMING = new Load.Window(SETTLING, Duration.ofMillis(800));
+    private static final Cell FILLING = new Cell(BenchOperation.WRITE, 64);
 
     private final List<Cell> cells;
     private final Plan plan;
@@ -23,7 +24,7 @@ final class RegistryBench {
 
     /**
      * @param rounds how often A-B-B-A is run
-     * @param warmUp how long each contender is loaded before the first round; a JVM needs it to compile
+     * @param warmUp how long each contender is loaded at most before the first round
      * @param measured how long each load is measured
      */
     record Plan(int rounds, Duration warmUp, Duration measured) {}
@@ -38,9 +39,6 @@ final class RegistryBench {
     Map<String, Map<Cell, BenchFigures>> run(List<Contender> contenders, LoadGenerator generator)
             throws IOException, InterruptedException {
         Map<String, Map<Cell, List<Measurement>>> all = new LinkedHashMap<>();
-        for (Contender contender : contenders) {
-            warmUp(contender, generator);
-        }
         for (int round = 0; round < plan.rounds(); round++) {
             for (Contender contender : thereAndBack(contenders)) {
                 for (Cell cell : cells) {
@@ -68,18 +66,24 @@ final class RegistryBench {
         return order;
     }
 
-    /** Also writes every key, so that no later read misses. Each kind of request that is measured gets an equal part of the time. */
-    private void warmUp(Contender contender, LoadGenerator generator) throws IOException, InterruptedException {
-        List<Cell> loads = Stream.concat(Stream.of(BenchOperation.WRITE), cells.stream().map(Cell::operation))
-                .distinct().map(operation -> new Cell(operation, WARM_UP_CONNECTIONS)).toList();
-        var part = new Load.Window(SETTLING, plan.warmUp().dividedBy(loads.size()));
-        progress.accept(contender.name() + " warms up");
-        long first = generator.next();
-        for (Cell load : loads) {
-            do {
-                measure(contender, load, part, generator);
-            } while (generator.next() - first < Keys.COUNT);
+    /** First writes every key, so that no read misses. */
+    WarmUp warmUp(List<Contender> contenders, LoadGenerator generator) throws IOException, InterruptedException {
+        Map<String, Contender> named = new LinkedHashMap<>();
+        for (Contender contender : contenders) {
+            named.put(contender.name(), contender);
+            progress.accept(contender.name() + " gets every key");
+            long first = generator.next();
+            while (generator.next() - first < Keys.COUNT) {
+                measure(contender, FILLING, WARMING, generator);
+            }
         }
+        return WarmUp.of(List.copyOf(named.keySet()), name -> {
+            List<Double> rates = new ArrayList<>();
+            for (Cell cell : cells) {
+                rates.add(measure(Objects.requireNonNull(named.get(name)), cell, WARMING, generator).perSecond());
+            }
+            return rates;
+        }, WARMING.warmUp().plus(WARMING.measured()).multipliedBy(cells.size()), plan.warmUp(), progress);
     }
 
     private static Measurement measure(Contender contender, Cell cell, Load.Window window, LoadGenerator generator)

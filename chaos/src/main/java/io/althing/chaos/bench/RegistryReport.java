@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param acknowledged how many writes were
  */
 record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBack.Tally audit, long acknowledged,
-        RegistryBench.Plan plan, Optional<String> etcdVersion) {
+        RegistryBench.Plan plan, WarmUp warmUp, Optional<String> etcdVersion) {
     private static final String ALTHING = "althing";
     private static final String ETCD = "etcd";
 
@@ -54,6 +54,7 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
                 + " without an entry, " + audit.repeated() + " with more than one.");
         out.println(number("Medians of %d runs of %.1f s each, A-B-B-A, sent to the leader; fsync on.",
                 2 * plan.rounds(), plan.measured().toMillis() / 1000.0));
+        out.println(warmUp);
         out.println("All members and the generator share this machine. etcd is asked through its JSON gateway, which"
                 + " adds a hop and base64 to it.");
         out.flush();
@@ -78,6 +79,7 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
     ObjectNode json() {
         ObjectNode json = JsonNodes.object().put("benchmark", "registry").put("rounds", plan.rounds()).put("seconds",
                 plan.measured().toMillis() / 1000.0);
+        json.put("warmUpSeconds", warmUp.each().toSeconds()).put("settled", warmUp.rising().isEmpty());
         etcdVersion.ifPresent(version -> json.put("etcdVersion", version));
         ArrayNode loads = json.putArray("loads");
         own().forEach((cell, own) -> {

@@ -9,6 +9,7 @@ import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.codec.RecordJson;
 import io.althing.local.GlobalPolicyProposal;
@@ -23,11 +24,15 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /** Brings a new cluster to where people use it: agreed policies, models with versions, and an operator's issued token. No agent runs. */
 final class UsualCluster {
     /** The versions that each model begins with. */
     static final List<String> VERSIONS = List.of("1", "2");
+    private static final int AT_ONCE = 32;
 
     private final LoopbackCluster cluster;
     private final ApiClient admin;
@@ -42,7 +47,7 @@ final class UsualCluster {
         var usual = new UsualCluster(cluster);
         usual.agreeOnPolicies();
         usual.createModels();
-        return usual.issueToken();
+        return issueToken(cluster);
     }
 
     private void agreeOnPolicies() throws IOException, InterruptedException {
@@ -67,7 +72,11 @@ final class UsualCluster {
     }
 
     private static void write(ApiClient as, ApiRequest request) throws InterruptedException {
-        Waiting.answer(as, request.withKey(UUID.randomUUID().toString())).orThrow();
+        send(as, request).orThrow();
+    }
+
+    private static ApiResponse send(ApiClient as, ApiRequest request) throws InterruptedException {
+        return Waiting.answer(as, request.withKey(UUID.randomUUID().toString()).within(LoopbackCluster.STARTING));
     }
 
     private ApiClient agent(String region) {
@@ -81,22 +90,32 @@ final class UsualCluster {
 
     private void createModels() throws InterruptedException {
         ApiClient leader = cluster.client(cluster.awaitLeader());
-        for (int number = 0; number < Keys.MODELS; number++) {
-            String model = Keys.model(number);
-            write(leader, ApiRequest.post("/v1/models",
+        IntStream.range(0, Keys.MODELS).mapToObj(Keys::model)
+                .gather(Gatherers.mapConcurrent(AT_ONCE, model -> create(leader, model))).forEach(ApiResponse::orThrow);
+    }
+
+    /** @return the first refusal, or the last answer */
+    private static ApiResponse create(ApiClient leader, String model) {
+        try {
+            ApiResponse answer = send(leader, ApiRequest.post("/v1/models",
                     JsonNodes.object().put("model", model).put("description", "").put("owner", "bench")));
-            for (String version : VERSIONS) {
-                write(leader, ApiRequest.post("/v1/models/" + model + "/versions",
-                        JsonNodes.object().put("version", version).put("reference", model + ":" + version)));
+            for (int i = 0; i < VERSIONS.size() && answer.ok(); i++) {
+                answer = send(leader, ApiRequest.post("/v1/models/" + model + "/versions", JsonNodes.object()
+                        .put("version", VERSIONS.get(i)).put("reference", model + ":" + VERSIONS.get(i))));
             }
+            return answer;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException();
         }
     }
 
-    private String issueToken() throws InterruptedException {
+    /** @return an operator's token that every node knows */
+    static String issueToken(LoopbackCluster cluster) throws InterruptedException {
         String token = UUID.randomUUID().toString();
         ObjectNode holder = JsonNodes.object().put("holder", "bench-operator");
         holder.putArray("roles").add("operator");
-        write(admin, ApiRequest.put("/v1/tokens/" + Sha256.of(token), holder));
+        write(cluster.admin(), ApiRequest.put("/v1/tokens/" + Sha256.of(token), holder));
         cluster.awaitEqualIndex();
         return token;
     }

@@ -1,9 +1,9 @@
 package io.althing.chaos.cluster;
 
+import com.fasterxml.jackson.core.JsonParser;
 import io.althing.audit.EntryBundle;
 import io.althing.audit.HttpTiles;
-import io.althing.audit.json.CanonicalJson;
-import io.althing.audit.json.Json;
+import io.althing.client.JsonNodes;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -66,8 +66,17 @@ public final class AuditReadBack {
         }
     }
 
-    private static String requestId(byte[] entry) {
-        return CanonicalJson.parse(entry) instanceof Json.JObject object
-                && object.fields().get("requestId") instanceof Json.JString id ? id.value() : "";
+    private static String requestId(byte[] entry) throws IOException {
+        try (JsonParser fields = JsonNodes.mapper().createParser(entry)) {
+            fields.nextToken();
+            for (String name = fields.nextFieldName(); name != null; name = fields.nextFieldName()) {
+                fields.nextToken();
+                if (name.equals("requestId")) {
+                    return fields.getValueAsString("");
+                }
+                fields.skipChildren();
+            }
+            return "";
+        }
     }
 }

@@ -30,7 +30,7 @@ class ModelsBenchTest {
         Query create = Query.create(SMALL);
         var report = new ModelsReport(SMALL, Optional.of("3"), List.of(
                 new ModelsReport.Row(create, 1, perSecond(500), Optional.of(perSecond(100))),
-                new ModelsReport.Row(create, 64, perSecond(1900), Optional.of(perSecond(10)))), Map.of());
+                new ModelsReport.Row(create, 64, perSecond(1900), Optional.of(perSecond(10)))), Map.of(), List.of());
 
         assertThat(report.goals().getFirst().measured()).isEqualTo(19);
         assertThat(report.met()).isFalse();

@@ -106,6 +106,22 @@ class RegistryBenchTest {
     }
 
     @Test
+    void all_warm_up_until_the_last_one_has_settled_or_are_said_not_to_have() throws Exception {
+        var turns = new AtomicInteger();
+        WarmUp.Turn<String> rates = server -> List
+                .of(server.equals("steady") ? 100.0 : 100.0 * Math.min(8, turns.incrementAndGet()));
+        List<String> servers = List.of("steady", "rising");
+        Duration turn = Duration.ofSeconds(1);
+
+        assertThat(WarmUp.of(servers, rates, turn, Duration.ofSeconds(60), _ -> {}))
+                .isEqualTo(new WarmUp(Duration.ofSeconds(12), List.of()));
+        turns.set(0);
+        assertThat(WarmUp.of(servers, rates, turn, Duration.ofSeconds(7), _ -> {}))
+                .isEqualTo(new WarmUp(Duration.ofSeconds(7), List.of("rising"))).asString()
+                .contains("rising had NOT settled");
+    }
+
+    @Test
     void medians_stand_in_the_middle() {
         assertThat(BenchFigures.Medians.of(5, 1, 3)).isEqualTo(3);
         assertThat(BenchFigures.Medians.of(4, 1, 3, 2)).isEqualTo(2.5);
