@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import java.util.List;
+import java.util.Set;
 
 /** What callers without a token may read. They may change nothing. */
 public enum Anonymous {
@@ -12,7 +12,7 @@ public enum Anonymous {
     EVERYTHING;
 
     /** A checkpoint to cosign proves itself by the log's signature. */
-    private static final List<String> ALWAYS = List.of("/healthz", "/readyz", "/docs", "/openapi.yaml",
+    private static final Set<String> ALWAYS = Set.of("/healthz", "/readyz", "/docs", "/openapi.yaml",
             "/audit/add-checkpoint", "/health", "/version", "/api/3.0/mlflow/server-info");
 
     /** @param path as the router reads it, without detours such as {@code /..} */

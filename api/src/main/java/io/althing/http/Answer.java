@@ -3,14 +3,15 @@ package io.althing.http;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.vertx.core.buffer.Buffer;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
  * What a call is answered with.
  *
  * @param mediaType empty if there is no body
- * @param headers further headers by name
+ * @param headers further headers by name; the map is not copied
  */
 public record Answer(int status, String mediaType, Buffer body, Map<String, String> headers) {
     /** The {@code Cache-Control} of an answer that may change while its entity tag does not: nobody keeps it, and it is sent whole each time. */
@@ -19,7 +20,7 @@ public record Answer(int status, String mediaType, Buffer body, Map<String, Stri
     public static final String ONLY_WHEN_ASKED = "no-cache, no-store";
 
     public Answer {
-        headers = Map.copyOf(headers);
+        headers = Collections.unmodifiableMap(headers);
     }
 
     public static Answer json(int status, Json body) {
@@ -37,7 +38,8 @@ public record Answer(int status, String mediaType, Buffer body, Map<String, Stri
     }
 
     public Answer with(String name, String value) {
-        var all = new LinkedHashMap<>(headers);
+        var all = new HashMap<String, String>();
+        headers.forEach(all::put);
         all.put(name, value);
         return new Answer(status, mediaType, body, all);
     }

@@ -81,12 +81,18 @@ final class Bodies {
      */
     static Future<byte[]> collect(Vertx vertx, HttpServerRequest request, int limit, IntPredicate room) {
         var reader = new BodyReader(request, limit, room);
-        return reader.receive(vertx, PATIENCE)
-                .recover(failure -> Future.failedFuture(failure instanceof BodyReader.Refusal ? failure : brokenOff()))
-                .map(length -> length == 0 ? new byte[0] : reader.decoded())
-                .recover(failure -> Future.failedFuture(failure instanceof BodyReader.Refusal refusal
+        return reader.receive(vertx, PATIENCE).transform((length, failure) -> {
+            if (failure != null) {
+                throw failure instanceof BodyReader.Refusal refusal
                         ? problem(refusal, request, limit).asException()
-                        : failure));
+                        : brokenOff();
+            }
+            try {
+                return Future.succeededFuture(length == 0 ? new byte[0] : reader.decoded());
+            } catch (BodyReader.Refusal refusal) {
+                throw problem(refusal, request, limit).asException();
+            }
+        });
     }
 
     /** The caller left, or sent something that is not HTTP, such as a faulty chunk. */

@@ -184,7 +184,7 @@ public final class Call {
             revoked.set(token.revokedIn(state));
             return query.apply(state);
         })).transform(read -> revoked.get()
-                ? Future.failedFuture(IssuedToken.refusal())
+                ? Future.failedFuture(token.refusal())
                 : read.succeeded() ? Future.succeededFuture(read.result()) : Future.failedFuture(read.cause()));
     }
 

@@ -16,7 +16,7 @@ final class Conditions {
     private static final long NOT_THERE = 0;
     /** The largest number JSON keeps exactly: no log gets that far, so nothing ever has this revision. */
     private static final long NEVER = (1L << 53) - 1;
-    private static final Pattern KEY = Pattern.compile("[\\x21-\\x7e]{1,128}");
+    private static final int LONGEST_KEY = 128;
 
     private final HttpServerRequest request;
     private final ApiContext api;
@@ -59,7 +59,11 @@ final class Conditions {
     }
 
     private static String key(String text) {
-        if (!KEY.matcher(text).matches()) {
+        boolean visible = !text.isEmpty() && text.length() <= LONGEST_KEY;
+        for (int i = 0; visible && i < text.length(); i++) {
+            visible = text.charAt(i) > ' ' && text.charAt(i) <= '~';
+        }
+        if (!visible) {
             throw Problems.invalidField("Idempotency-Key", "it must have 1 to 128 visible ASCII characters")
                     .asException();
         }
@@ -123,7 +127,7 @@ final class Conditions {
     }
 
     boolean local() {
-        return switch (Optional.ofNullable(request.getParam("consistency")).orElse("linearizable")) {
+        return request.query() != null && switch (request.getParam("consistency", "linearizable")) {
             case "local" -> true;
             case "linearizable" -> false;
             default -> throw Problems.invalidField("consistency", "it must be linearizable or local").asException();

@@ -20,17 +20,24 @@ final class Connections {
 
     private final Duration rest;
     private final Map<HttpConnection, Use> all = new HashMap<>();
-    private final Map<String, Integer> addresses = new HashMap<>();
+    private final Map<String, Address> addresses = new HashMap<>();
+
+    /** How many connections come from one address, and how many of them have no request. */
+    private static final class Address {
+        private int open;
+        private int resting;
+    }
 
     /** Requests that are going on, and since when there are none. */
     private static final class Use {
-        private final String address;
+        private final Address address;
+        private boolean closed;
         private int requests;
         /** Whether its last answer was one after which no client repeats a request. */
         private boolean settled;
         private long since = System.nanoTime();
 
-        Use(String address) {
+        Use(Address address) {
             this.address = address;
         }
     }
@@ -42,16 +49,22 @@ final class Connections {
     }
 
     void opened(HttpConnection connection) {
-        var use = new Use(connection.remoteAddress().hostAddress());
+        String host = connection.remoteAddress().hostAddress();
+        Address address = addresses.computeIfAbsent(host, _ -> new Address());
+        var use = new Use(address);
         all.put(connection, use);
-        count(use, 1);
+        address.open++;
         connection.closeHandler(closed -> {
             all.remove(connection);
+            use.closed = true;
             if (use.requests == 0) {
-                count(use, -1);
+                address.resting--;
+            }
+            if (--address.open == 0) {
+                addresses.remove(host);
             }
         });
-        if (addresses.getOrDefault(use.address, 0) > MOST_AT_REST) {
+        if (++address.resting > MOST_AT_REST) {
             connection.close();
         }
     }
@@ -63,25 +76,21 @@ final class Connections {
             return;
         }
         if (use.requests++ == 0) {
-            count(use, -1);
+            use.address.resting--;
         }
         context.put(FOLLOWS, use.settled);
         context.addEndHandler(done -> {
             int status = context.response().getStatusCode();
             use.settled = status < 500 && status != 408 && status != 429;
-            if (--use.requests == 0 && all.containsKey(context.request().connection())) {
+            if (--use.requests == 0 && !use.closed) {
                 use.since = System.nanoTime();
-                count(use, 1);
+                use.address.resting++;
             }
         });
     }
 
     static boolean followsAnswer(RoutingContext context) {
         return Boolean.TRUE.equals(context.get(FOLLOWS));
-    }
-
-    private void count(Use use, int change) {
-        addresses.merge(use.address, change, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     private void closeIdle() {

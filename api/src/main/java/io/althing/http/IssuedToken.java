@@ -41,7 +41,8 @@ public record IssuedToken(Optional<Sha256> digest, Optional<Sha256> ofFile, Acto
     }
 
     /** What a request with a revoked token fails with. */
-    public static ProblemException refusal() {
-        return Problem.of("bad-token", 401, Judgement.Refused.UNKNOWN.detail()).asException();
+    public ProblemException refusal() {
+        Judgement.Refused refused = ofFile.isPresent() ? Judgement.Refused.ofFile(admitted) : Judgement.Refused.UNKNOWN;
+        return Problem.of("bad-token", 401, refused.detail()).asException();
     }
 }

@@ -14,7 +14,8 @@ final class MediaTypes {
 
     /** Whether somebody who sends this {@code Accept} takes one of the types. */
     static boolean any(String accept, Set<String> types) {
-        return accept.isBlank() || types.isEmpty() || types.stream().anyMatch(type -> accepts(accept, type));
+        return accept.isBlank() || accept.equals("*/*") || types.isEmpty() || types.contains(accept)
+                || types.stream().anyMatch(type -> accepts(accept, type));
     }
 
     /** The most exact range that covers the type decides, wherever it stands. */
@@ -44,9 +45,12 @@ final class MediaTypes {
     /** Whether a body of this {@code Content-Type} is JSON in UTF-8, the only charset JSON travels in. */
     static boolean isJson(String contentType) {
         String type = contentType.toLowerCase(Locale.ROOT);
+        return bare(type).equals("application/json") && (type.indexOf(';') < 0 || inUtf8(type));
+    }
+
+    private static boolean inUtf8(String type) {
         Matcher charset = CHARSET.matcher(type);
-        return bare(type).equals("application/json")
-                && (!charset.find() || charset.group(1).equals("utf-8") || charset.group(1).equals("us-ascii"));
+        return !charset.find() || charset.group(1).equals("utf-8") || charset.group(1).equals("us-ascii");
     }
 
     private static String bare(String type) {

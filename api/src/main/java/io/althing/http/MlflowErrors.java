@@ -2,20 +2,16 @@ package io.althing.http;
 
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Problems in the form that MLflow's clients read. They repeat a request for minutes after 408, 429, 500, 502, 503 and 504. */
 final class MlflowErrors {
-    private static final List<String> PREFIXES = List.of("/api/", "/ajax-api/");
-    private static final Set<String> PROBES = Set.of("/health", "/version");
-
     private MlflowErrors() {}
 
     /** Whether the path belongs to MLflow's REST API. */
     static boolean covers(String path) {
-        return PROBES.contains(path) || PREFIXES.stream().anyMatch(path::startsWith);
+        return path.startsWith("/api/") || path.startsWith("/ajax-api/") || path.equals("/health")
+                || path.equals("/version");
     }
 
     static int status(Problem problem) {

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,9 @@ public final class Routes {
     private static final String ON_BEHALF_OF = "Althing-On-Behalf-Of";
     /** Monitoring needs these most while a node is cut off, so the tokens that it knows read them however long that lasts. */
     private static final Set<String> OWN_STATE = Set.of("/metrics", "/v1/cluster");
+    private static final CharSequence REGION = HttpHeaders.createOptimized("Althing-Region");
+    private static final CharSequence CONTENT_TYPE = HttpHeaders.createOptimized("Content-Type");
+    private static final CharSequence CACHE_CONTROL = HttpHeaders.createOptimized("Cache-Control");
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
     private final Call.Serving serving;
@@ -45,9 +50,13 @@ public final class Routes {
     private final LogThrottle denials = new LogThrottle(System::nanoTime);
 
     /** A path in Vert.x's form, and what answers there. */
-    private record Bound(HttpMethod method, String path, Handler<RoutingContext> handler)
+    private record Bound(HttpMethod method, String path, List<String> segments, Handler<RoutingContext> handler)
             implements
                 Handler<RoutingContext> {
+        Bound(HttpMethod method, String path, Handler<RoutingContext> handler) {
+            this(method, path, List.of(path.split("/", -1)), handler);
+        }
+
         @Override
         public void handle(RoutingContext context) {
             Attempts.at(context, path);
@@ -335,12 +344,16 @@ public final class Routes {
             context.next();
             return;
         }
-        String[] names = operation.path().split("/", -1);
-        String[] segments = context.normalizedPath().split("/", -1);
-        for (int i = 0; i < names.length; i++) {
-            if (names[i].startsWith(":")) {
-                context.pathParams().put(names[i].substring(1), RFC3986.decodeURIComponent(segments[i], false));
+        String path = context.normalizedPath();
+        int from = 0;
+        for (String name : operation.segments()) {
+            int slash = path.indexOf('/', from);
+            int end = slash < 0 ? path.length() : slash;
+            if (name.startsWith(":")) {
+                context.pathParams().put(name.substring(1),
+                        RFC3986.decodeURIComponent(path.substring(from, end), false));
             }
+            from = end + 1;
         }
         context.request().routed(operation.path());
         operation.handle(context);
@@ -352,23 +365,28 @@ public final class Routes {
     }
 
     private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<byte[]> body) {
-        body.compose(whole -> confirmed(context).map(whole))
-                .compose(whole -> operation.answer(new Call(context, serving, actor, whole))).map(answer -> {
-                    send(context, answer);
-                    return answer;
-                }).onFailure(failure -> fail(context, failure));
+        body.compose(whole -> {
+            Supplier<Future<Answer>> answer = () -> operation.answer(new Call(context, serving, actor, whole));
+            return confirmation(context).map(heard -> heard.compose(_ -> answer.get())).orElseGet(answer);
+        }).map(answer -> {
+            send(context, answer);
+            return answer;
+        }).onFailure(failure -> fail(context, failure));
     }
 
-    /** Fails with 401 if the caller wants a change, and whoever vouches for the token refuses it by now. For an issued one, the registry tells. */
-    private Future<Void> confirmed(RoutingContext context) {
-        boolean asks = !isRead(context) && IssuedToken.of(context).digest().isEmpty();
-        return (asks ? authorization(context.request()) : Optional.<String>empty())
-                .flatMap(api.authenticator()::confirmation)
+    /**
+     * What to wait for if the caller wants a change. It fails with 401 if whoever vouches for the token refuses it by then. For an issued one, the
+     * registry tells.
+     */
+    private Optional<Future<Void>> confirmation(RoutingContext context) {
+        if (isRead(context) || IssuedToken.of(context).digest().isPresent()) {
+            return Optional.empty();
+        }
+        return authorization(context.request()).flatMap(api.authenticator()::confirmation)
                 .map(heard -> Future.fromCompletionStage(heard, context.vertx().getOrCreateContext())
-                        .<Void>compose(done -> authenticate(context) instanceof Judgement.Refused refused
+                        .compose(done -> authenticate(context) instanceof Judgement.Refused refused
                                 ? Future.failedFuture(Problem.of("bad-token", 401, refused.detail()).asException())
-                                : Future.succeededFuture()))
-                .orElseGet(Future::succeededFuture);
+                                : Future.succeededFuture()));
     }
 
     private void send(RoutingContext context, Answer answer) {
@@ -380,7 +398,7 @@ public final class Routes {
             throw excess.asException();
         });
         answer.headers().forEach(response::putHeader);
-        response.putHeader("Cache-Control",
+        response.putHeader(CACHE_CONTROL,
                 caching(context, answer.headers().getOrDefault("Cache-Control", "no-cache")))
                 .setStatusCode(answer.status());
         String tag = answer.headers().get("ETag");
@@ -418,9 +436,9 @@ public final class Routes {
     }
 
     private void end(RoutingContext context, String mediaType, Buffer body) {
-        HttpServerResponse response = context.response().putHeader("Althing-Region", api.region().value());
+        HttpServerResponse response = context.response().putHeader(REGION, api.region().value());
         if (!mediaType.isEmpty()) {
-            response.putHeader("Content-Type", mediaType);
+            response.putHeader(CONTENT_TYPE, mediaType);
         }
         if (context.request().method().equals(HttpMethod.HEAD)) {
             response.putHeader("Content-Length", Integer.toString(body.length())).end();

@@ -11,21 +11,23 @@ import io.althing.registry.TagText;
 import io.althing.registry.values.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of a request: its query, or its JSON body. As in protobuf's JSON, a null is no value and a name may be in camel case. */
 final class Fields {
     private static final JsonMapper JSON = JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
+    private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
 
-    private final Map<String, List<JsonNode>> values = new TreeMap<>();
+    private final Map<String, List<JsonNode>> values = new HashMap<>();
+    private @Nullable List<TagText> tags;
 
     private Fields() {}
 
@@ -51,9 +53,13 @@ final class Fields {
             throw Refusals.invalid("Invalid value for " + what + ": it must be a JSON object.");
         }
         var fields = new Fields();
-        object.properties().forEach(
-                field -> (field.getValue().isArray() ? field.getValue().valueStream() : Stream.of(field.getValue()))
-                        .filter(value -> !value.isNull()).forEach(value -> fields.add(field.getKey(), value)));
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            for (JsonNode value : field.getValue().isArray() ? field.getValue() : List.of(field.getValue())) {
+                if (!value.isNull()) {
+                    fields.add(field.getKey(), value);
+                }
+            }
+        }
         return fields;
     }
 
@@ -95,7 +101,7 @@ final class Fields {
 
     long number(String name) {
         String text = required(name);
-        if (!text.matches("-?[0-9]{1,18}")) {
+        if (!INTEGER.matcher(text).matches()) {
             throw Refusals.invalid("Parameter '" + name + "' must be an integer, got '" + text + "'.");
         }
         return Long.parseLong(text);
@@ -140,6 +146,9 @@ final class Fields {
     }
 
     List<TagText> tags() {
-        return objects("tags").stream().map(Fields::tag).toList();
+        if (tags == null) {
+            tags = objects("tags").stream().map(Fields::tag).toList();
+        }
+        return tags;
     }
 }

@@ -7,11 +7,13 @@ import io.althing.registry.values.ModelName;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** MLflow's rules for names. */
 final class Names {
     private static final Pattern TAG_KEY = Pattern.compile("[\\w/.: -]+", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Set<String> NO_PARTS = Set.of("", ".", "..");
     private static final Pattern RESERVED = Pattern.compile("(?i)latest|v[0-9]+");
 
     private Names() {}
@@ -29,7 +31,7 @@ final class Names {
         if (!TAG_KEY.matcher(key).matches()) {
             throw Refusals.invalid("Invalid tag name '" + key + "'. Use letters, digits, spaces and _ - . : /");
         }
-        if (key.startsWith("..") || Arrays.stream(key.split("/", -1)).anyMatch(part -> part.matches("\\.{0,2}"))) {
+        if (key.startsWith("..") || Arrays.stream(key.split("/", -1)).anyMatch(NO_PARTS::contains)) {
             throw Refusals.invalid(
                     "Invalid tag name '" + key + "'. As a path it must be relative, without an empty part, . or ..");
         }

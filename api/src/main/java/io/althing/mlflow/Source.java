@@ -156,7 +156,10 @@ record Source(String address, List<Artifact> files, Optional<ModelVersion> origi
     }
 
     static String decoded(String text) {
-        return ESCAPES.matcher(text).replaceAll(
-                escapes -> Matcher.quoteReplacement(URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
+        return text.indexOf('%') < 0
+                ? text
+                : ESCAPES.matcher(text).replaceAll(
+                        escapes -> Matcher
+                                .quoteReplacement(URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
     }
 }

@@ -60,7 +60,13 @@ public interface Authenticator {
 
             @Override
             public Optional<CompletionStage<Void>> confirmation(String authorization) {
-                return all.stream().flatMap(each -> each.confirmation(authorization).stream()).findFirst();
+                for (Authenticator each : all) {
+                    Optional<CompletionStage<Void>> heard = each.confirmation(authorization);
+                    if (heard.isPresent()) {
+                        return heard;
+                    }
+                }
+                return Optional.empty();
             }
 
             @Override
@@ -108,6 +114,12 @@ public interface Authenticator {
             /** Nobody is known by this token. */
             public static final Refused UNKNOWN = new Refused(
                     Sentences.of(Cause.Refused.of(AccessRefusal.TOKEN_UNKNOWN)));
+
+            /** A token of the node's file was revoked. */
+            public static Refused ofFile(Actor holder) {
+                return new Refused("this token of '" + holder.id() + "' was revoked. A command takes it from"
+                        + " tokens.json if it is given no other; give yours with --token-file or ALTHING_TOKEN");
+            }
         }
 
         /**

@@ -45,14 +45,15 @@ public final class RevocableTokens implements Authenticator, AutoCloseable {
     @Override
     public Judgement authenticate(Optional<String> authorization) {
         Judgement found = file.authenticate(authorization);
+        if (!(found instanceof Judgement.Known known)) {
+            return found;
+        }
         Optional<Sha256> digest = authorization.flatMap(BearerToken::in).map(TokenEntry::digest);
-        if (!(found instanceof Judgement.Known known) || digest.isEmpty()) {
+        if (digest.isEmpty()) {
             return found;
         }
         return revoked.contains(digest.get())
-                ? new Judgement.Refused(
-                        "this token of '" + known.actor().id() + "' was revoked. A command takes it from"
-                                + " tokens.json if it is given no other; give yours with --token-file or ALTHING_TOKEN")
+                ? Judgement.Refused.ofFile(known.actor())
                 : new Judgement.Known(known.actor(), Optional.empty(), digest);
     }
 

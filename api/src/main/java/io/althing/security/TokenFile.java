@@ -12,14 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * {@link #refresh} has found it the same twice; a changed file that is bad adds nobody, revokes the tokens it lacks, and is
  * logged once.
  *
- * <p>Any thread. Judging compares with every entry in constant time and does no I/O; {@link #refresh} does, so call it elsewhere, on one thread.
+ * <p>Any thread. Judging looks up the digest, whose timing tells nothing of a token, and does no I/O; {@link #refresh} does, so call it elsewhere, on one thread.
  */
 public final class TokenFile implements Authenticator {
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
@@ -53,19 +54,15 @@ public final class TokenFile implements Authenticator {
         private static final Stamp NONE = new Stamp(Sha256.of("no file"));
     }
 
-    private record Contents(Stamp stamp, List<TokenEntry> entries, List<Holder> holders) {
+    /** Of two entries with one digest, the later counts. */
+    private record Contents(Stamp stamp, List<TokenEntry> entries, Map<Sha256, Holder> holders) {
         Contents(Stamp stamp, List<TokenEntry> entries) {
-            this(stamp, entries, entries.stream().map(Holder::new).toList());
+            this(stamp, entries, entries.stream().collect(Collectors.toMap(TokenEntry::sha256,
+                    entry -> new Holder(entry.expires(), entry.actor()), (_, later) -> later)));
         }
     }
 
-    /** What each request is compared with. */
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Holder(byte[] digest, Optional<Instant> expires, Actor actor) {
-        Holder(TokenEntry entry) {
-            this(entry.sha256().value().getBytes(StandardCharsets.US_ASCII), entry.expires(), entry.actor());
-        }
-    }
+    private record Holder(Optional<Instant> expires, Actor actor) {}
 
     /**
      * Reads the file.
@@ -89,15 +86,8 @@ public final class TokenFile implements Authenticator {
         if (token.isEmpty()) {
             return new Judgement.Refused(BearerToken.NONE);
         }
-        byte[] digest = TokenEntry.digest(token.get()).value()
-                .getBytes(StandardCharsets.US_ASCII);
-        Judgement found = Judgement.Refused.UNKNOWN;
-        for (Holder holder : contents.holders()) {
-            if (MessageDigest.isEqual(digest, holder.digest())) {
-                found = authenticate(holder);
-            }
-        }
-        return found;
+        Holder holder = contents.holders().get(TokenEntry.digest(token.get()));
+        return holder == null ? Judgement.Refused.UNKNOWN : authenticate(holder);
     }
 
     private Judgement authenticate(Holder holder) {

@@ -91,7 +91,7 @@ public final class StateResource implements Resource {
     private void send(RoutingContext context, Actor actor, boolean local) {
         Consistency consistency = local ? new Consistency.Local() : new Consistency.Linearizable(QUORUM);
         if (store.read(consistency, IssuedToken.of(context)::revokedIn).join().value()) {
-            throw IssuedToken.refusal();
+            throw IssuedToken.of(context).refusal();
         }
         try (KeyValue.Snapshot moment = store.snapshot()) {
             StateSeal seal = seal(StateImage.head(moment).size(), local ? Duration.ZERO : COSIGNING);
