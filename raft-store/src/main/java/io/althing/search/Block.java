@@ -23,26 +23,18 @@ record Block(long firstMillis, long lastMillis, Postings terms) {
         long first = Long.MAX_VALUE;
         long last = Long.MIN_VALUE;
         for (int place = 0; place < entries.size(); place++) {
-            Json entry = parsed(entries.get(place));
             int at = place;
-            EntryField.forEach(entry, subjects,
+            Optional<Instant> time = EntryField.forEach(entries.get(place), subjects,
                     (field, value) -> pairs.add(Postings.pair(Term.hash(field, value), at)));
-            Optional<Instant> time = EntryField.timeIn(entry);
-            first = Math.min(first, time.map(Instant::toEpochMilli).orElse(Long.MIN_VALUE));
+
+    first = Math.min(first, time.map(Instant::toEpochMilli).orElse(Long.MIN_VALUE));
             last = Math.max(last, time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));
         }
         byte[] terms = Postings.encode(pairs.build().sorted().toArray());
         return ByteBuffer.allocate(HEADER + terms.length).putLong(first).putLong(last).put(terms).array();
     }
 
-    /** What is no JSON has no terms; a search that names none finds it all the same. */
-    private static Json parsed(byte[] entry) {
-        try {
-            return CanonicalJson.parse(entry);
-        } catch (MalformedException e) {
-            return Json.bool(false);
-        }
-    }
+    
 
     static Block of(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);

@@ -120,7 +120,7 @@ public final class EntryRecord {
 
     /** What it can be looked up by if one knows what rollouts are about. */
     public Map<EntryField, Set<String>> fields(RolloutSubjects subjects) {
-        return value().map(json -> EntryField.valuesIn(json, subjects)).orElse(Map.of());
+        return value().map(_ -> EntryField.valuesIn(bytes, subjects)).orElse(Map.of());
     }
 
     /** The digests of the bulky parts it names in its field {@code blobs}, in hexadecimal. */
