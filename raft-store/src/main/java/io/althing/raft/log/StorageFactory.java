@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class StorageFactory extends DefaultJRaftServiceFactory {
     private static final Logger LOG = LoggerFactory.getLogger(StorageFactory.class);
 
+    /** No disk fills by what {@link FreshLog} leaves in this time. */
+    private static final long LOOK_AT_DISK_NANOS = 20_000_000;
+
     private final Configuration seeds;
     private volatile ConfigurationManager configurations = new ConfigurationManager();
     private volatile LogId lastWritten = new LogId();
@@ -46,6 +49,9 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
     private final class WatchedLogStorage extends RocksDBLogStorage {
         private final Path directory;
         private final FreshLog fresh;
+        /** JRaft forgets an entry once it is applied, and asks for the term of the newest with every message. */
+        private volatile @Nullable LogEntry newest;
+        private long lookedAtDiskNanos = System.nanoTime() - LOOK_AT_DISK_NANOS;
 
         WatchedLogStorage(String path, RaftOptions raftOptions) {
             super(path, raftOptions);
@@ -71,9 +77,35 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
             renewLog();
             int written = super.appendEntries(entries);
             if (written > 0) {
-                lastWritten = entries.get(written - 1).getId().copy();
+                LogEntry last = entries.get(written - 1);
+                newest = last;
+                lastWritten = last.getId().copy();
             }
             return written;
+        }
+
+        @Override
+        public @Nullable LogEntry getEntry(long index) {
+            LogEntry known = newest;
+            return known != null && known.getId().getIndex() == index ? known : super.getEntry(index);
+        }
+
+        @Override
+        public boolean truncatePrefix(long firstIndexKept) {
+            newest = null;
+            return super.truncatePrefix(firstIndexKept);
+        }
+
+        @Override
+        public boolean truncateSuffix(long lastIndexKept) {
+            newest = null;
+            return super.truncateSuffix(lastIndexKept);
+        }
+
+        @Override
+        public boolean reset(long nextLogIndex) {
+            newest = null;
+            return super.reset(nextLogIndex);
         }
 
         @Override
@@ -83,7 +115,11 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
 
         /** Never beside {@link #shutdown}, which frees the database; JRaft resets it on the thread that appends. */
         private synchronized void renewLog() {
-            LogStorageOptions.renewIfDue(this, fresh);
+            long now = System.nanoTime();
+            if (now - lookedAtDiskNanos >= LOOK_AT_DISK_NANOS) {
+                lookedAtDiskNanos = now;
+                LogStorageOptions.renewIfDue(this, fresh);
+            }
         }
     }
 
