@@ -4,6 +4,7 @@ import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.CanonicalJsonWriter;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.MalformedException;
+import io.althing.audit.json.UtcTimes;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.EntryLinks;
 import io.althing.registry.command.Event;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Audit entries: canonical JSON (RFC 8785), {@code "schema": 1}. An entry says who asked and for whom ({@code actor}), through which node,
@@ -37,6 +39,7 @@ public final class AuditEntryCodec {
     private static final RecordJson TOLD = new RecordJson();
 
     private final RecordJson json = RecordJson.stored();
+    private volatile @Nullable Caller lastCaller;
     private final ClassValue<String> actions = new ClassValue<>() {
         @Override
         protected String computeValue(Class<?> command) {
@@ -94,10 +97,10 @@ public final class AuditEntryCodec {
 
     private byte[] entry(Proposal proposal, Applied at, List<Event> happened, Change change) {
         var out = new CanonicalJsonWriter(USUAL_BYTES);
-        String time = at.time().toString();
+        String time = UtcTimes.format(at.time());
         out.beginObject();
         out.name("action").string(actions.get(proposal.command().getClass()));
-        json.write(Actor.class, proposal.actor(), out.name("actor"));
+        out.name("actor").written(written(proposal.actor()));
         out.name("after").string(change.after().value());
         out.name("before").string(change.before().value());
         List<Blob> blobs = proposal.command().blobs();
@@ -113,13 +116,27 @@ public final class AuditEntryCodec {
         out.name("index").number(at.index());
         out.name("node").string(proposal.node().value());
         numbers(out, "outcomeOf", change.links().outcomeOf());
-        out.name("proposed").string(at.stamp().equals(at.time()) ? time : at.stamp().toString());
+        out.name("proposed").string(at.stamp().equals(at.time()) ? time : UtcTimes.format(at.stamp()));
         out.name("requestId").string(proposal.requestId());
         out.name("schema").number(SCHEMA);
         out.name("time").string(time);
         numbers(out, "undoes", change.links().undoes());
         return out.endObject().toBytes();
     }
+
+    /** Entries come in runs of one caller, for which {@link ProtoRepeats} gives one object. */
+    @SuppressWarnings("ReferenceEquality")
+    private byte[] written(Actor actor) {
+        Caller last = lastCaller;
+        if (last == null || last.actor() != actor) {
+            last = new Caller(actor, json.write(Actor.class, actor));
+            lastCaller = last;
+        }
+        return last.json();
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Caller(Actor actor, byte[] json) {}
 
     private static void numbers(CanonicalJsonWriter out, String name, List<Long> numbers) {
         if (!numbers.isEmpty()) {

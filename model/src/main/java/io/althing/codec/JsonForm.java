@@ -18,6 +18,19 @@ interface JsonForm {
 
     Object read(Json json, Reading how);
 
+    /** A string. */
+    record Plain() implements JsonForm {
+        @Override
+        public void write(Object value, JsonOutput out) {
+            out.string((String) value);
+        }
+
+        @Override
+        public Object read(Json json, Reading how) {
+            return written(json, how);
+        }
+    }
+
     /** A value written as a string. */
     record Text(Function<Object, String> write, Function<String, Object> read) implements JsonForm {
         @Override

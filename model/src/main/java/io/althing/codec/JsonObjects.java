@@ -24,7 +24,9 @@ final class JsonObjects {
     static final class OfRecord implements JsonForm {
         private final RecordShape shape;
         private final Map<String, Key> keys = new LinkedHashMap<>();
-        private List<Key> sorted = List.of();
+        private Key[] sorted = {};
+        /** How many keys come before the type. */
+        private int beforeType;
 
         /** @param component its place in the record */
         private record Key(String name, int component, JsonField field) {}
@@ -35,7 +37,9 @@ final class JsonObjects {
 
         void add(String name, int component, JsonField field) {
             keys.put(name, new Key(name, component, field));
-            sorted = List.copyOf(new TreeMap<>(keys).values());
+            var byName = new TreeMap<>(keys);
+            sorted = byName.values().toArray(Key[]::new);
+            beforeType = byName.headMap(TYPE).size();
         }
 
         boolean has(String name) {
@@ -57,31 +61,32 @@ final class JsonObjects {
 
         void write(Object value, JsonOutput out, Optional<String> type) {
             out.beginObject();
-            boolean typed = type.isEmpty();
-            for (Key key : sorted) {
-                if (!typed && key.name().compareTo(TYPE) > 0) {
-                    out.name(TYPE).string(type.get());
-                    typed = true;
-                }
-                write(key, shape.get(key.component(), value), out);
-            }
-            if (!typed) {
+            write(value, 0, beforeType, out);
+            if (type.isPresent()) {
                 out.name(TYPE).string(type.get());
             }
+            write(value, beforeType, sorted.length, out);
             out.endObject();
         }
 
-        private static void write(Key key, Object component, JsonOutput out) {
-            if (key.field().isPresent(component)) {
+        private void write(Object value, int from, int to, JsonOutput out) {
+            for (int i = from; i < to; i++) {
+                Key key = sorted[i];
+                Object component = shape.get(key.component(), value);
                 try {
-                    key.field().write(component, out.name(key.name()));
+                    // most keys are required, and so spare two calls through an interface
+                    if (key.field() instanceof JsonField.Single single) {
+                        single.form().write(component, out.name(key.name()));
+                    } else if (key.field().isPresent(component)) {
+                        key.field().write(component, out.name(key.name()));
+                    }
                 } catch (Problem e) {
                     throw e.in(key.name());
                 }
             }
         }
 
-        Object read(JObject object, Reading how, boolean typed) {
+    Object read(JObject object, Reading how, boolean typed) {
             Object[] values = new Object[shape.size()];
             object.fields().forEach((name, member) -> {
                 Key key = keys.get(name);

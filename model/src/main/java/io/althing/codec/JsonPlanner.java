@@ -117,7 +117,7 @@ final class JsonPlanner {
 
     private static JsonForm scalar(Class<?> type) {
         if (type == String.class) {
-            return new JsonForm.Text(String.class::cast, text -> text);
+            return new JsonForm.Plain();
         } else if (type == long.class || type == Long.class) {
             return new JsonForm.Whole(Long.MIN_VALUE, Long.MAX_VALUE, number -> number);
         } else if (type == int.class || type == Integer.class) {
@@ -165,7 +165,7 @@ final class JsonPlanner {
         if (instant.isBefore(FIRST) || instant.isAfter(END)) {
             throw new IllegalArgumentException(instant + " is not in the years 0 to 9999");
         }
-        return instant.toString();
+        return UtcTimes.format(instant);
     }
 
     private static Instant instant(String text) {

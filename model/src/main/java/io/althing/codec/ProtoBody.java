@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 interface ProtoBody extends ProtoWire {
     String messageName();
 
-    void writeBody(CodedOutputStream out, Object value) throws IOException;
+    void writeBody(ProtoOutput out, Object value);
 
     Object readBody(CodedInputStream in) throws IOException;
 
@@ -21,8 +21,10 @@ interface ProtoBody extends ProtoWire {
     }
 
     @Override
-    default void write(CodedOutputStream out, Object value) throws IOException {
-        out.writeByteArrayNoTag(bytes(body -> writeBody(body, value)));
+    default void write(ProtoOutput out, Object value) {
+        int begun = out.begin();
+        writeBody(out, value);
+        out.end(begun);
     }
 
     @Override
@@ -43,20 +45,4 @@ interface ProtoBody extends ProtoWire {
         throw new MalformedMessage("", "it is missing");
     }
 
-    static byte[] bytes(Writing writing) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(128);
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes, 128);
-        try {
-            writing.to(out);
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
     }
-
-    /** Something that writes. */
-    interface Writing {
-        void to(CodedOutputStream out) throws IOException;
-    }
-}

@@ -31,13 +31,13 @@ final class ProtoChoice implements ProtoBody {
     }
 
     @Override
-    public void writeBody(CodedOutputStream out, Object value) throws IOException {
+    public void writeBody(ProtoOutput out, Object value) {
         Case is = byClass.get(value.getClass());
         if (is == null) {
             throw new MalformedMessage("", name + " has no case for " + value.getClass());
         }
         try {
-            out.writeTag(is.number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+            out.tag(is.number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
             is.body.write(out, value);
         } catch (MalformedMessage e) {
             throw e.in(is.name);

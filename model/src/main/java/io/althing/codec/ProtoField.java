@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface ProtoField {
     int number();
 
-    void write(CodedOutputStream out, Object value) throws IOException;
+    void write(ProtoOutput out, Object value);
 
     /** @param before what earlier occurrences gave, null at the first */
     Object read(CodedInputStream in, int wireType, @Nullable Object before) throws IOException;
@@ -28,9 +28,9 @@ sealed interface ProtoField {
     /** A field that always has a value; a default is left out unless the field has presence. */
     record Single(int number, ProtoWire wire, boolean presence) implements ProtoField {
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             if (presence || !wire.isZero(value)) {
-                out.writeTag(number, wire.wireType());
+                out.tag(number, wire.wireType());
                 wire.write(out, value);
             }
         }
@@ -51,10 +51,10 @@ sealed interface ProtoField {
     /** A field with presence for an {@link Optional}. */
     record Maybe(int number, ProtoWire wire) implements ProtoField {
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             Optional<?> optional = (Optional<?>) value;
             if (optional.isPresent()) {
-                out.writeTag(number, wire.wireType());
+                out.tag(number, wire.wireType());
                 wire.write(out, optional.get());
             }
         }
@@ -75,19 +75,20 @@ sealed interface ProtoField {
     /** A repeated field for a {@link List}. */
     record Many(int number, ProtoWire wire, boolean packed) implements ProtoField {
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             List<?> items = (List<?>) value;
             if (packed && !items.isEmpty()) {
-                out.writeTag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-                out.writeByteArrayNoTag(ProtoBody.bytes(body -> {
-                    for (Object item : items) {
-                        wire.write(body, item);
-                    }
-                }));
-                return;
+                out.tag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+                int begun = out.begin();
+                for (Object item : items) {
+                    wire.write(out, item);
+                }
+                out.end(begun);
+
+    return;
             }
             for (Object item : items) {
-                out.writeTag(number, wire.wireType());
+                out.tag(number, wire.wireType());
                 wire.write(out, item);
             }
         }
@@ -118,9 +119,9 @@ sealed interface ProtoField {
     /** A repeated field of entry messages for a {@link SortedMap}, written in the order of the keys. */
     record Entries(int number, ProtoWire entry) implements ProtoField {
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             for (Map.Entry<?, ?> each : ((SortedMap<?, ?>) value).entrySet()) {
-                out.writeTag(number, entry.wireType());
+                out.tag(number, entry.wireType());
                 entry.write(out, each);
             }
         }

@@ -55,7 +55,9 @@ public final class ProtoMapper<T> {
 
     /** @throws MalformedMessage if a value does not fit: half a surrogate pair, an instant finer than a millisecond */
     public byte[] encode(T value) {
-        return ProtoBody.bytes(out -> root.writeBody(out, value));
+        var out = new ProtoOutput();
+        root.writeBody(out, value);
+        return out.toBytes();
     }
 
     /**

@@ -5,19 +5,22 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A message whose fields are the components of a record, the two halves of a map's entry, or one inner list. */
 final class ProtoMessage implements ProtoBody {
     private final String name;
     private final Parts parts;
-    private final List<Slot> slots = new ArrayList<>();
-    private final Map<Integer, Slot> byNumber = new HashMap<>();
+    /** By rising number. */
+    private Slot[] slots = {};
+    private int[] numbers = {};
 
     /** How a value comes apart and is put together. */
     record Parts(int size, Get get, Function<@Nullable Object[], Object> make) {
@@ -49,10 +52,9 @@ final class ProtoMessage implements ProtoBody {
     }
 
     void add(int index, String fieldName, ProtoField field) {
-        Slot slot = new Slot(index, fieldName, field);
-        byNumber.put(field.number(), slot);
-        slots.add(slot);
-        slots.sort(Comparator.comparingInt(each -> each.field.number()));
+        slots = Stream.concat(Arrays.stream(slots), Stream.of(new Slot(index, fieldName, field)))
+                .sorted(Comparator.comparingInt(each -> each.field.number())).toArray(Slot[]::new);
+        numbers = Arrays.stream(slots).mapToInt(each -> each.field.number()).toArray();
     }
 
     @Override
@@ -61,7 +63,7 @@ final class ProtoMessage implements ProtoBody {
     }
 
     @Override
-    public void writeBody(CodedOutputStream out, Object value) throws IOException {
+    public void writeBody(ProtoOutput out, Object value) {
         for (Slot slot : slots) {
             try {
                 slot.field.write(out, parts.get.part(slot.index, value));
@@ -78,10 +80,11 @@ final class ProtoMessage implements ProtoBody {
         @Nullable
         Object[] values = new Object[parts.size];
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            Slot slot = byNumber.get(WireFormat.getTagFieldNumber(tag));
-            if (slot == null) {
+            int place = Arrays.binarySearch(numbers, WireFormat.getTagFieldNumber(tag));
+            if (place < 0) {
                 throw new MalformedMessage("", name + " has no field " + WireFormat.getTagFieldNumber(tag));
             }
+            Slot slot = slots[place];
             try {
                 values[slot.index] = slot.field.read(in, WireFormat.getTagWireType(tag), values[slot.index]);
             } catch (MalformedMessage e) {

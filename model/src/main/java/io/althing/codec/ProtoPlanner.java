@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.althing.codec.ProtoWire.Mapped;
 import io.althing.codec.ProtoWire.Scalar;
+import io.althing.registry.values.Actor;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,6 +122,10 @@ final class ProtoPlanner {
             RecordShape shape = RecordShape.of(raw);
             return new Mapped(wire(shape.type(0), field), value -> shape.get(0, value),
                     inner -> shape.make(new Object[]{inner}));
+        }
+        if (raw == Actor.class) {
+            return expectMessage(type, field).<ProtoWire>map(message -> new ProtoRepeats(body(raw, message)))
+                    .orElse(Scalar.BOOL);
         }
         if (raw.isRecord() || raw.isSealed()) {
             return expectMessage(type, field).<ProtoWire>map(message -> body(raw, message)).orElse(Scalar.BOOL);

@@ -4,13 +4,14 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /** How one value, without its tag, is written to and read from protobuf's wire format. */
 interface ProtoWire {
     int wireType();
 
-    void write(CodedOutputStream out, Object value) throws IOException;
+    void write(ProtoOutput out, Object value);
 
     Object read(CodedInputStream in) throws IOException;
 
@@ -30,7 +31,7 @@ interface ProtoWire {
         }
 
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             inner.write(out, toInner.apply(value));
         }
 
@@ -68,18 +69,18 @@ interface ProtoWire {
         }
 
         @Override
-        public void write(CodedOutputStream out, Object value) throws IOException {
+        public void write(ProtoOutput out, Object value) {
             switch (this) {
                 case STRING -> {
                     requireWholeCharacters((String) value);
-                    out.writeStringNoTag((String) value);
+                    out.delimited(((String) value).getBytes(StandardCharsets.UTF_8));
                 }
-                case INT32 -> out.writeInt32NoTag((Integer) value);
-                case SINT32 -> out.writeSInt32NoTag((Integer) value);
-                case INT64 -> out.writeInt64NoTag((Long) value);
-                case SINT64 -> out.writeSInt64NoTag((Long) value);
-                case BOOL -> out.writeBoolNoTag((Boolean) value);
-                case BYTES -> out.writeByteArrayNoTag((byte[]) value);
+                case INT32 -> out.varint((Integer) value);
+                case SINT32 -> out.varint(Integer.toUnsignedLong(CodedOutputStream.encodeZigZag32((Integer) value)));
+                case INT64 -> out.varint((Long) value);
+                case SINT64 -> out.varint(CodedOutputStream.encodeZigZag64((Long) value));
+                case BOOL -> out.varint((Boolean) value ? 1 : 0);
+                case BYTES -> out.delimited((byte[]) value);
             }
         }
 

@@ -3,6 +3,7 @@ package io.althing.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.WireFormat;
 import io.althing.registry.command.Proposal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,14 +20,17 @@ public final class UnknownCommands {
         try {
             return DynamicMessage.parseFrom(CommandSchema.ENVELOPE, known).toBuilder()
                     .setField(CommandSchema.ENVELOPE.findFieldByName("command"),
-                            ByteString.copyFrom(ProtoBody.bytes(UnknownCommands::unknown)))
+                            ByteString.copyFrom(unknown()))
                     .build().toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void unknown(CodedOutputStream out) throws IOException {
-        out.writeByteArray(NEVER_USED, new byte[]{8, 1});
+    private static byte[] unknown() {
+        var out = new ProtoOutput();
+        out.tag(NEVER_USED, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        out.delimited(new byte[]{8, 1});
+        return out.toBytes();
     }
 }

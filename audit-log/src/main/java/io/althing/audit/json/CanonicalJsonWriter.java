@@ -1,11 +1,16 @@
 package io.althing.audit.json;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** The canonical bytes of the value it is given, see {@link CanonicalJson}. */
 public final class CanonicalJsonWriter implements JsonOutput {
-    private static final int USUAL = 256;
+    private static final int USUAL = 512;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
     private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
@@ -62,14 +67,28 @@ public final class CanonicalJsonWriter implements JsonOutput {
     @Override
     public CanonicalJsonWriter string(String value) {
         separate();
-        put((byte) '"');
-        int plain = plainBytes(value);
-        if (plain < value.length()) {
-            CanonicalJson.requireWholeCharacters(value);
-            escape(value, plain);
+        byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+        room(utf8.length + 1 + Long.BYTES);
+        out[size++] = '"';
+        int end = size + utf8.length;
+        System.arraycopy(utf8, 0, out, size, utf8.length);
+        out[end] = '"';
+        if (firstSpecial(out, size) == end) {
+            size = end + 1;
+            return this;
+        }
+        CanonicalJson.requireWholeCharacters(value);
+        for (byte each : utf8) {
+            character(each);
         }
         put((byte) '"');
         return this;
+    }
+
+    /** A value that a writer like this one wrote. Its nesting does not count. */
+    public CanonicalJsonWriter written(byte[] canonical) {
+        separate();
+        return ascii(canonical);
     }
 
     /** @throws MalformedException if the number is beyond {@link Json.JNumber#MAX} */
@@ -113,29 +132,17 @@ public final class CanonicalJsonWriter implements JsonOutput {
         comma = true;
     }
 
-    /** Writes characters up to the first that is not ASCII or must be escaped; gives how many. */
-    private int plainBytes(String text) {
-        int length = text.length();
-        room(length);
-        for (int i = 0; i < length; i++) {
-            char c = text.charAt(i);
-            if (c < 0x20 || c > 0x7f || c == '"' || c == '\\') {
-                return i;
-            }
-            out[size++] = (byte) c;
-        }
-        return length;
-    }
-
-    private void escape(String text, int from) {
-        int i = from;
-        while (i < text.length()) {
-            int code = text.codePointAt(i);
-            i += Character.charCount(code);
-            if (code > 0x7f) {
-                ascii(Character.toString(code).getBytes(StandardCharsets.UTF_8));
-            } else {
-                character((byte) code);
+    /**
+     * Where the next byte is that must be escaped, or a question mark, which half a surrogate pair has become. Looks at eight bytes at a time: a
+     * subtraction borrows first at the first such byte.
+     */
+    private static int firstSpecial(byte[] bytes, int from) {
+        for (int at = from;; at += Long.BYTES) {
+            long word = (long) WORDS.get(bytes, at);
+            long special = ((word - ' ' * ONES) | ((word ^ '"' * ONES) - ONES) | ((word ^ '\\' * ONES) - ONES)
+                    | ((word ^ '?' * ONES) - ONES)) & ~word & (ONES << 7);
+            if (special != 0) {
+                return at + Long.numberOfTrailingZeros(special) / Byte.SIZE;
             }
         }
     }
@@ -149,7 +156,7 @@ public final class CanonicalJsonWriter implements JsonOutput {
             case '\f' -> escaped((byte) 'f');
             case '\r' -> escaped((byte) 'r');
             default -> {
-                if (c < 0x20) {
+                if (c >= 0 && c < 0x20) {
                     ascii(new byte[]{'\\', 'u', '0', '0', HEX[c >> 4], HEX[c & 15]});
                 } else {
                     put(c);

@@ -39,6 +39,16 @@ class CanonicalJsonTest {
     }
 
     @Test
+    void every_character_reads_back_wherever_it_stands_in_a_string() {
+        for (char c = 0; c < 0x180; c++) {
+            for (int before = 0; before < 18; before++) {
+                Json text = Json.string("é".repeat(before % 2) + "x".repeat(before) + c + "y".repeat(c % 3));
+                assertThat(CanonicalJson.parse(CanonicalJson.write(text))).isEqualTo(text);
+            }
+        }
+    }
+
+    @Test
     void values_read_back_as_they_were_written() {
         Json value = object(Map.of("list", array(List.of(number(0), number(-7), number(Json.JNumber.MAX), bool(true),
                 bool(false), object(Map.of()), array(List.of()), string("\ud83d\ude00")))));

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +18,17 @@ class UtcTimesTest {
             return Optional.of(parser.apply(text));
         } catch (DateTimeParseException e) {
             return Optional.empty();
+        }
+    }
+
+    @Test
+    void writes_what_the_jdk_does() {
+        var random = new Random(1);
+        for (int i = 0; i < 10_000; i++) {
+            int unit = List.of(1, 1000, 1_000_000, 1_000_000_000).get(i % 4);
+            Instant time = Instant.ofEpochSecond(random.nextLong(-70_000_000_000L, 260_000_000_000L),
+                    random.nextInt(1_000_000_000) / unit * unit);
+            assertThat(UtcTimes.format(time)).isEqualTo(time.toString());
         }
     }
 

@@ -55,12 +55,15 @@ public record Sha256(String value) implements Comparable<Sha256> {
 
     /** Whether the text is 64 lower-case hexadecimal digits. */
     public static boolean isDigest(String text) {
-        boolean digest = text.length() == DIGITS;
-        for (int i = 0; digest && i < DIGITS; i++) {
-            char c = text.charAt(i);
-            digest = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+        if (text.length() != DIGITS) {
+            return false;
         }
-        return digest;
+        // without branches, which the processor cannot foresee between digits and letters
+        int others = 0;
+        for (byte c : text.getBytes(StandardCharsets.ISO_8859_1)) {
+            others |= ((c - '0') | ('9' - c)) & ((c - 'a') | ('f' - c));
+        }
+        return others >= 0;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.althing.registry.rules.standing.Dependencies;
 import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NameShape;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Texts;
 import io.althing.registry.values.VersionId;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 
 /** Models, their versions, tags and aliases. */
 public final class ModelDecisions {
-    private static final Pattern TAG_KEY = Pattern.compile("[A-Za-z0-9._-]{1,128}");
+    private static final int KEY_LIMIT = 128;
     private static final int TAG_LIMIT = 4096;
     private static final int TEXT_LIMIT = 4096;
 
@@ -66,7 +67,7 @@ public final class ModelDecisions {
         if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
-        if (!TAG_KEY.matcher(command.key()).matches()) {
+        if (!NameShape.fits(command.key(), KEY_LIMIT, "")) {
             return DecisionContext.invalid("key", command.key(),
                     CatalogRefusal.TAG_KEY_FORM);
         }

@@ -14,6 +14,7 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Weight;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Limits what is read or written as a whole, so that no log entry and no answer grows with the data. */
 public final class Quotas {
@@ -58,9 +59,13 @@ public final class Quotas {
 
     private static Optional<Outcome> full(RegistryState state, Table<?> table, String noun, ModelName model,
             List<String> set, List<String> deleted) {
-        long more = set.stream().distinct().filter(key -> state.get(table, Table.key(model, key)).isEmpty()).count()
-                - deleted.stream().distinct().filter(key -> state.get(table, Table.key(model, key)).isPresent())
-                        .count();
+        int more = 0;
+        for (String key : Set.copyOf(set)) {
+            more += state.get(table, Table.key(model, key)).isEmpty() ? 1 : 0;
+        }
+        for (String key : Set.copyOf(deleted)) {
+            more -= state.get(table, Table.key(model, key)).isPresent() ? 1 : 0;
+        }
         return more > 0 && more + state.keys(table, model + "/", Optional.empty(), MOST).size() > MOST
                 ? Optional.of(DecisionContext.invalid(noun, set.getFirst(),
                         CatalogRefusal.MODEL_IS_FULL, MOST, noun))
