@@ -38,7 +38,7 @@ public record RequestMemory(Sha256 body, long index, Optional<Long> auditIndex, 
     /**
      * The queue's ends, counted in requests: {@code head} is the next to forget, {@code tail} the next free.
      *
-     * @param open the place of the slot that the next request may join
+     * @param newest the slot before the tail, which the next request may join; it is not in the queue's table yet
      */
-    public record Bounds(long head, long tail, Optional<Long> open) {}
+    public record Bounds(long head, long tail, Optional<Slot> newest) {}
 }

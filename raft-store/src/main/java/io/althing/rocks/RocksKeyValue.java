@@ -111,20 +111,19 @@ public final class RocksKeyValue implements KeyValue {
     }
 
     @Override
+    public List<KeyValue.Entry> rangeOnce(byte[] fromInclusive, byte[] toExclusive, int limit) {
+        return using(() -> reads.range(fromInclusive, toExclusive, limit, false));
+    }
+
+    @Override
     public void write(WriteSet batch) {
         if (failed.isPresent()) {
             throw failed.get();
         }
         using(() -> {
-            try (WriteBatch changes = new WriteBatch((int) Math.min(1 << 26, batch.bytes() + 64))) {
-                for (WriteSet.Change change : batch.changes()) {
-                    if (change.value().isPresent()) {
-                        changes.put(change.key(), change.value().get());
-                    } else {
-                        changes.delete(change.key());
-                    }
-                }
-                db.write(unsynced, changes);
+            try (WriteBatch changes = new WriteBatch(BatchBytes.of(batch))) {
+
+    db.write(unsynced, changes);
             }
             return true;
         });

@@ -38,12 +38,17 @@ final class RocksReads implements AutoCloseable {
     }
 
     List<Entry> range(byte[] from, byte[] to, int limit) throws RocksDBException {
+        return range(from, to, limit, true);
+    }
+
+    /** @param cached whether the blocks that it reads enter the cache */
+    List<Entry> range(byte[] from, byte[] to, int limit, boolean cached) throws RocksDBException {
         boolean ends = to.length > 0;
         if (ends && Arrays.compareUnsigned(from, to) >= 0) {
             return List.of();
         }
         try (ReadOptions options = options(); Slice lower = new Slice(from); Slice upper = new Slice(to)) {
-            options.setIterateLowerBound(lower);
+            options.setFillCache(cached).setIterateLowerBound(lower);
             if (ends) {
                 options.setIterateUpperBound(upper);
             }

@@ -218,7 +218,9 @@ public final class Applier {
         if (reached.index() > mark.index()) {
             batch.put(KeyLayout.APPLIED, reached.toBytes());
             batch.put(KeyLayout.EDGE, grown.toBytes());
-            batch.put(KeyLayout.FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT).array());
+            if (begun == 0) {
+                batch.put(KeyLayout.FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT).array());
+            }
             begun = reached.index();
             batch.changedRows().forEach(row -> reads.changing(row.table(), row.key(), begun));
             synchronized (writing) {
@@ -295,8 +297,10 @@ public final class Applier {
         }
 
         private Result answered(Evaluation judged, Applied at, Clock clock, String key) {
-            batch.hold(new StateDelta.Change<>(Table.CLOCK, Table.ONLY,
-                    Optional.of(new Clock(at.time(), clock.agreedMillis()))));
+            if (!at.time().equals(clock.time())) {
+                batch.hold(new StateDelta.Change<>(Table.CLOCK, Table.ONLY,
+                        Optional.of(new Clock(at.time(), clock.agreedMillis()))));
+            }
             digest(at.time().toEpochMilli());
             for (EncodedRow<?> row : judged.rows()) {
                 if (!row.change().table().equals(Table.INDEX) && !row.change().table().equals(Table.INDEX_PROGRESS)) {

@@ -18,7 +18,7 @@ public final class RequestLedger {
     static final long KEEP_MILLIS = 86_400_000L;
     static final long KEEP_COUNT = 1_000_000L;
     private static final int FORGET_AT_ONCE = 2;
-    /** A slot is written once for each batch that adds to it. */
+    /** The newest slot is written with each batch. */
     private static final int IN_A_SLOT = 16;
 
     private RequestLedger() {}
@@ -36,24 +36,31 @@ public final class RequestLedger {
     static List<StateDelta.Change<?>> remember(RegistryState state, String key, RequestMemory memory, long agreed) {
         var bounds = state.get(Table.REQUEST_BOUNDS, Table.ONLY)
                 .orElseGet(() -> new RequestMemory.Bounds(0, 0, Optional.empty()));
-        Optional<Slot> joined = bounds.open().flatMap(open -> state.get(Table.REQUEST_QUEUE, Table.ordinal(open)))
-                .filter(slot -> slot.agreedMillis() == agreed && slot.size() < IN_A_SLOT).map(slot -> slot.with(key));
-        long open = joined.flatMap(_ -> bounds.open()).orElse(bounds.tail());
         var changes = new ArrayList<StateDelta.Change<?>>();
         changes.add(put(Table.REQUESTS, key, memory));
-        changes.add(put(Table.REQUEST_QUEUE, Table.ordinal(open),
-                joined.orElseGet(() -> new Slot(key, agreed, List.of()))));
-        long head = forget(state, bounds, agreed, changes);
+        Slot last = bounds.newest().orElse(null);
+        long queued = bounds.tail() - (last == null ? 0 : last.size());
+        Slot newest;
+        if (last != null && last.agreedMillis() == agreed && last.size() < IN_A_SLOT) {
+            newest = last.with(key);
+        } else {
+            newest = new Slot(key, agreed, List.of());
+            bounds.newest().ifPresent(full -> changes.add(put(Table.REQUEST_QUEUE, Table.ordinal(queued), full)));
+        }
+        long head = forget(state, bounds, queued, agreed, changes);
         changes.add(put(Table.REQUEST_BOUNDS, Table.ONLY,
-                new RequestMemory.Bounds(head, bounds.tail() + 1, Optional.of(open))));
+                new RequestMemory.Bounds(head, bounds.tail() + 1, Optional.of(newest))));
         return changes;
     }
 
-    /** @return the new head */
-    private static long forget(RegistryState state, RequestMemory.Bounds bounds, long agreed,
+    /**
+     * @param queued where the slots in the table end
+     * @return the new head
+     */
+    private static long forget(RegistryState state, RequestMemory.Bounds bounds, long queued, long agreed,
             List<StateDelta.Change<?>> changes) {
         long head = bounds.head();
-        for (int i = 0; i < FORGET_AT_ONCE && head < bounds.tail(); i++) {
+        for (int i = 0; i < FORGET_AT_ONCE && head < queued; i++) {
             String oldest = Table.ordinal(head);
             Optional<Slot> slot = state.get(Table.REQUEST_QUEUE, oldest);
             long next = head + slot.map(Slot::size).orElse(1);

@@ -73,7 +73,7 @@ public final class StoredAudit implements AuditReader {
 
     /** Those of so many entries that the state has. Without an end to the range, RocksDB steps over every entry that was moved out. */
     static List<byte[]> held(KeyValueView store, long from, int count) {
-        return store.range(KeyLayout.entry(from), KeyLayout.entry(from + count), count).stream()
+        return store.rangeOnce(KeyLayout.entry(from), KeyLayout.entry(from + count), count).stream()
                 .map(KeyValue.Entry::value).toList();
     }
 

@@ -16,6 +16,11 @@ public interface KeyValueView {
      */
     List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit);
 
+    /** A {@link #range} that is unlikely to be read again soon, and so need not be cached. */
+    default List<KeyValue.Entry> rangeOnce(byte[] fromInclusive, byte[] toExclusive, int limit) {
+        return range(fromInclusive, toExclusive, limit);
+    }
+
     /** Passes on every entry whose key has the prefix, in order. Holds only so many of them in memory. */
     default void forEach(byte[] prefix, int atOnce, Consumer<KeyValue.Entry> each) {
         byte[] end = KeyValue.endOfPrefix(prefix);

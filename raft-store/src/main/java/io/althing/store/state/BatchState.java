@@ -40,18 +40,27 @@ public final class BatchState implements RegistryState {
         this.cache = cache;
     }
 
+    // a table's rows are of its type
+    @SuppressWarnings("unchecked")
     @Override
     public <T> Optional<T> get(Table<T> table, String key) {
-        return row(table, key).value().map(table.type()::cast);
+        return (Optional<T>) row(table, key).value();
     }
 
     private <T> RowCache.Row row(Table<T> table, String key) {
         RowCache.Slot slot = RowCache.Slot.of(table, key);
-        RowCache.Row changed = pending.get(slot);
-        if (changed != null) {
-            return changed;
+        RowCache.Row known = pending.get(slot);
+        if (known == null) {
+            known = cache.known(slot);
         }
-        if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
+        return known == null ? uncached(table, slot) : known;
+    }
+
+    /** A command reads some rows repeatedly, which must not count as several reasons to cache them. */
+    private <T> RowCache.Row uncached(Table<T> table, RowCache.Slot slot) {
+        String key = slot.key();
+
+    if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
             read.clear();
             readBytes = 0;
         }

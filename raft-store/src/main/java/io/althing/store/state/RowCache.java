@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that were read lately, decoded and as stored, present or known to be absent. Once it is full, it takes only those that several batches read.
+ * Rows that were read lately, decoded and as stored, present or known to be absent. Absent ones, and all once it is full, it takes only if several batches read them.
  * One thread; the least recently used go first.
  */
 public final class RowCache {
@@ -51,6 +51,12 @@ public final class RowCache {
         }
     }
 
+    /** The row, if it is in the memory. */
+    @Nullable
+    Row known(Slot slot) {
+        return rows.get(slot);
+    }
+
     /** The row, from the memory or from the store. */
     <T> Row get(Table<T> table, String key, Supplier<Optional<byte[]>> load, Function<byte[], T> decode) {
         Slot slot = Slot.of(table, key);
@@ -60,7 +66,7 @@ public final class RowCache {
         }
         Optional<byte[]> loaded = load.get();
         Row row = new Row(loaded.map(decode), loaded);
-        if (bytes + row.size() <= MOST_BYTES || repeats.again(slot)) {
+        if ((loaded.isPresent() && bytes + row.size() <= MOST_BYTES) || repeats.again(slot)) {
             keep(slot, row);
         }
         return row;
@@ -69,6 +75,10 @@ public final class RowCache {
     private void keep(Slot slot, Row row) {
         bytes += row.size();
         dropped(rows.put(slot, row));
+        trim();
+    }
+
+    private void trim() {
         while (bytes > MOST_BYTES) {
             dropped(rows.pollFirstEntry().getValue());
         }
@@ -76,8 +86,10 @@ public final class RowCache {
 
     /** The row as it was changed. */
     void put(Slot slot, Row row) {
-        if (rows.containsKey(slot)) {
-            keep(slot, row);
+        Row before = rows.replace(slot, row);
+        if (before != null) {
+            bytes += row.size() - before.size();
+            trim();
         }
     }
 
