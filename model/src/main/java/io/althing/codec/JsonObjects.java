@@ -8,7 +8,6 @@ import io.althing.codec.RecordJson.Problem;
 import io.althing.codec.RecordJson.Reading;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,7 +85,7 @@ final class JsonObjects {
             }
         }
 
-    Object read(JObject object, Reading how, boolean typed) {
+        Object read(JObject object, Reading how, boolean typed) {
             Object[] values = new Object[shape.size()];
             object.fields().forEach((name, member) -> {
                 Key key = keys.get(name);

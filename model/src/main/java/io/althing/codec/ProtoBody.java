@@ -1,11 +1,8 @@
 package io.althing.codec;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /** A message: at the top as it is, inside another one with its length before it. */
 interface ProtoBody extends ProtoWire {
@@ -45,4 +42,4 @@ interface ProtoBody extends ProtoWire {
         throw new MalformedMessage("", "it is missing");
     }
 
-    }
+}

@@ -1,7 +1,6 @@
 package io.althing.codec;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +84,7 @@ sealed interface ProtoField {
                 }
                 out.end(begun);
 
-    return;
+                return;
             }
             for (Object item : items) {
                 out.tag(number, wire.wireType());

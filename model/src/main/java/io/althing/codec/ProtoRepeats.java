@@ -1,10 +1,8 @@
 package io.althing.codec;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** A short message of an immutable value that comes again and again, such as a proposal's caller. Equal bytes are not decoded again. Any thread. */

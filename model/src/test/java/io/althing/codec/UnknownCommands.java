@@ -1,7 +1,6 @@
 package io.althing.codec;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.WireFormat;
 import io.althing.registry.command.Proposal;

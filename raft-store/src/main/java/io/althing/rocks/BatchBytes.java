@@ -18,7 +18,9 @@ final class BatchBytes {
         int size = Long.BYTES + Integer.BYTES;
         for (WriteSet.Change change : batch.changes()) {
             size = Math.addExact(size, 1 + CodedOutputStream.computeByteArraySizeNoTag(change.key())
-                    + (change.value().isEmpty() ? 0 : CodedOutputStream.computeByteArraySizeNoTag(change.value().get())));
+                    + (change.value().isEmpty()
+                            ? 0
+                            : CodedOutputStream.computeByteArraySizeNoTag(change.value().get())));
         }
         byte[] bytes = new byte[size];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);

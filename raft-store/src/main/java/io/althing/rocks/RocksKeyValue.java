@@ -123,7 +123,7 @@ public final class RocksKeyValue implements KeyValue {
         using(() -> {
             try (WriteBatch changes = new WriteBatch(BatchBytes.of(batch))) {
 
-    db.write(unsynced, changes);
+                db.write(unsynced, changes);
             }
             return true;
         });

@@ -2,9 +2,6 @@ package io.althing.search;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.RolloutSubjects;
-import io.althing.audit.json.CanonicalJson;
-import io.althing.audit.json.Json;
-import io.althing.audit.json.MalformedException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -27,14 +24,12 @@ record Block(long firstMillis, long lastMillis, Postings terms) {
             Optional<Instant> time = EntryField.forEach(entries.get(place), subjects,
                     (field, value) -> pairs.add(Postings.pair(Term.hash(field, value), at)));
 
-    first = Math.min(first, time.map(Instant::toEpochMilli).orElse(Long.MIN_VALUE));
+            first = Math.min(first, time.map(Instant::toEpochMilli).orElse(Long.MIN_VALUE));
             last = Math.max(last, time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));
         }
         byte[] terms = Postings.encode(pairs.build().sorted().toArray());
         return ByteBuffer.allocate(HEADER + terms.length).putLong(first).putLong(last).put(terms).array();
     }
-
-    
 
     static Block of(byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);

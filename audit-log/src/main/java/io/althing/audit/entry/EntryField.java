@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What entries are looked up by. A field may have several values in one entry: a rollback in three regions is found under each of them.
@@ -33,8 +32,6 @@ public enum EntryField {
     ROLLOUT("rollout"),
     /** The request's id. */
     REQUEST_ID("requestId");
-
-    
 
     private final String label;
 
@@ -91,4 +88,4 @@ public enum EntryField {
         }
     }
 
-    }
+}

@@ -27,7 +27,7 @@ class UtcTimesTest {
         for (int i = 0; i < 10_000; i++) {
             int unit = List.of(1, 1000, 1_000_000, 1_000_000_000).get(i % 4);
             Instant time = Instant.ofEpochSecond(random.nextLong(-70_000_000_000L, 260_000_000_000L),
-                    random.nextInt(1_000_000_000) / unit * unit);
+                    random.nextLong(1_000_000_000) / unit * unit);
             assertThat(UtcTimes.format(time)).isEqualTo(time.toString());
         }
     }

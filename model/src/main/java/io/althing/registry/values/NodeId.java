@@ -1,10 +1,7 @@
 package io.althing.registry.values;
 
-import java.util.regex.Pattern;
-
 /** The name of one process of the registry; never reused after its data is lost. */
 public record NodeId(String value) implements Comparable<NodeId> {
-    
 
     /** @throws IllegalArgumentException if the text is not a node name: a lower-case letter, then up to 62 lower-case letters, digits or dashes */
     public NodeId {

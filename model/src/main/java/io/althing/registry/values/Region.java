@@ -1,10 +1,7 @@
 package io.althing.registry.values;
 
-import java.util.regex.Pattern;
-
 /** A region: a place that holds a replica of the registry and serves models to its own users. */
 public record Region(String value) implements Comparable<Region> {
-    
 
     /** @throws IllegalArgumentException if the text is not a region name: a lower-case letter, then up to 47 lower-case letters, digits or dashes */
     public Region {

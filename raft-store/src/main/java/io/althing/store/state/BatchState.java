@@ -60,7 +60,7 @@ public final class BatchState implements RegistryState {
     private <T> RowCache.Row uncached(Table<T> table, RowCache.Slot slot) {
         String key = slot.key();
 
-    if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
+        if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
             read.clear();
             readBytes = 0;
         }

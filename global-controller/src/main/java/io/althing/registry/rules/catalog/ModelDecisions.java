@@ -25,7 +25,6 @@ import io.althing.registry.values.VersionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Models, their versions, tags and aliases. */
