@@ -1,6 +1,8 @@
 package io.althing.registry;
 
 import io.althing.registry.values.ModelName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The ways in which a version needs something. Each has a part of {@link Table#DEPENDENTS}. */
@@ -20,11 +22,11 @@ public enum Dependents {
     /** The keys under which the index has the version. */
     public static Stream<String> keys(ModelVersion version) {
         Lineage lineage = version.lineage();
-        return Stream
-                .of(lineage.allFeatures().stream().map(OF_FEATURES::prefix),
-                        lineage.allComponents().stream().map(OF_COMPONENT::prefix),
-                        lineage.base().stream().map(base -> OF_BASE.prefix(Dependency.on(version.model(), base))))
-                .flatMap(prefixes -> prefixes).map(prefix -> prefix + Table.key(version.model(), version.version()));
+        List<String> prefixes = new ArrayList<>();
+        lineage.allFeatures().forEach(needed -> prefixes.add(OF_FEATURES.prefix(needed)));
+        lineage.allComponents().forEach(needed -> prefixes.add(OF_COMPONENT.prefix(needed)));
+        lineage.base().ifPresent(base -> prefixes.add(OF_BASE.prefix(Dependency.on(version.model(), base))));
+        return prefixes.stream().map(prefix -> prefix + Table.key(version.model(), version.version()));
     }
 
     private String prefix(Dependency needed) {

@@ -252,32 +252,44 @@ public final class Index {
     */
     public static Optional<LongFunction<Stream<Dated>>> madeFrom(RegistryState state, Optional<String> code,
             Optional<Sha256> dataset) {
-        return origins(code, dataset.stream()).findFirst().filter(list -> ORIGINS.complete(state))
+        return origins(code, dataset.stream().toList()).stream().findFirst().filter(list -> ORIGINS.complete(state))
                 .map(list -> from -> newestFirst(state, list, from));
     }
 
     private static List<String> origins(ModelVersion version) {
-        return origins(version.lineage().code(), version.lineage().allDatasets().stream())
-                .map(list -> list + backwards(version.createdAt())).toList();
+        List<String> lists = origins(version.lineage().code(), version.lineage().allDatasets());
+        lists.replaceAll(list -> list + backwards(version.createdAt()));
+        return lists;
     }
 
-    private static Stream<String> origins(Optional<String> code, Stream<Sha256> datasets) {
-        return Stream.concat(
-                code.map(COMMIT_START::matcher).filter(Matcher::find).map(start -> "code/" + start.group() + "/")
-                        .stream(),
-                datasets.map(digest -> "dataset/" + digest.value() + "/"));
+    private static List<String> origins(Optional<String> code, List<Sha256> datasets) {
+        List<String> lists = new ArrayList<>();
+        code.map(COMMIT_START::matcher).filter(Matcher::find)
+                .ifPresent(start -> lists.add("code/" + start.group() + "/"));
+        datasets.forEach(digest -> lists.add("dataset/" + digest.value() + "/"));
+        return lists;
     }
 
     private static List<String> places(Object row) {
         return switch (row) {
-            case ModelVersion version ->
-                Stream.concat(Stream.of(Versions.values()).filter(kind -> kind.test(version)).map(Versions::place),
-                        version.lineage().parent().map(Index::childOf).stream()).toList();
+            case ModelVersion version -> placesOf(version);
+
             case VersionDetails details -> placesOf(details);
             case Model model -> List.of(MODELS + backwards(model.createdAt()));
             case Tag tag -> lists(tag.value()) ? List.of(tag("model-tag", tag.key(), tag.value())) : List.of();
             default -> throw new IllegalArgumentException(row.getClass() + " is not indexed");
         };
+    }
+
+    private static List<String> placesOf(ModelVersion version) {
+        List<String> places = new ArrayList<>();
+        for (Versions kind : Versions.values()) {
+            if (kind.test(version)) {
+                places.add(kind.place());
+            }
+        }
+        version.lineage().parent().ifPresent(parent -> places.add(childOf(parent)));
+        return places;
     }
 
     private static List<String> placesOf(VersionDetails version) {

@@ -1,6 +1,7 @@
 package io.althing.registry;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,14 @@ public record MetricIndex(RegistryState state) {
     }
 
     static List<String> places(Map<String, String> metrics) {
-        return metrics.size() > MOST_METRICS || !metrics.values().stream().allMatch(NUMBER.asMatchPredicate())
-                ? List.of(UNRANKED)
-                : metrics.entrySet().stream().map(each -> list(each.getKey()) + rank(new BigDecimal(each.getValue())))
-                        .toList();
+        List<String> places = new ArrayList<>();
+        for (Map.Entry<String, String> each : metrics.entrySet()) {
+            if (metrics.size() > MOST_METRICS || !NUMBER.matcher(each.getValue()).matches()) {
+                return List.of(UNRANKED);
+            }
+            places.add(list(each.getKey()) + rank(new BigDecimal(each.getValue())));
+        }
+        return places;
     }
 
     private static String list(String metric) {

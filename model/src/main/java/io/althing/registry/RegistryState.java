@@ -23,6 +23,11 @@ public interface RegistryState {
         return range(table, prefix, after, limit).stream().map(Row::key).toList();
     }
 
+    /** Whether more than so many keys begin with this segment. */
+    default boolean exceeds(Table<?> table, String group, int rows) {
+        return keys(table, group + "/", Optional.empty(), rows + 1).size() > rows;
+    }
+
     /** Like {@link TableScan#rows}, but may leave out those that the hint rules out. */
     default <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
         return TableScan.rows(this, table, prefix, after);

@@ -61,6 +61,15 @@ public final class RocksKeyValue implements KeyValue {
      * @throws KeyValueFault for a full disk, missing permissions or a directory that another process has open
      */
     public static RocksKeyValue open(Path dir, Consumer<KeyValueFault> onFault) {
+        return open(dir, onFault, RocksSettings.USUAL_MIB);
+    }
+
+    /** As {@link #open(Path)} with a quarter of the memory, for a store that grows slowly. */
+    public static RocksKeyValue openSmall(Path dir) {
+        return open(dir, fault -> {}, RocksSettings.USUAL_MIB / 4);
+    }
+
+    private static RocksKeyValue open(Path dir, Consumer<KeyValueFault> onFault, int mebibytes) {
         try {
             boolean unborn = LogFiles.isUnborn(dir);
             if (unborn) {
@@ -70,7 +79,7 @@ public final class RocksKeyValue implements KeyValue {
                 LogFiles.check(dir);
             }
             try {
-                return opened(dir, onFault, unborn);
+                return opened(dir, onFault, new RocksSettings(unborn, mebibytes));
             } catch (RocksDBException e) {
                 KeyValueFault fault = RocksFaults.of(dir, e);
                 throw fault instanceof KeyValueFault.StateDamaged damage ? TableFiles.blame(dir, damage) : fault;
@@ -80,9 +89,8 @@ public final class RocksKeyValue implements KeyValue {
         }
     }
 
-    private static RocksKeyValue opened(Path dir, Consumer<KeyValueFault> onFault, boolean mayCreate)
+    private static RocksKeyValue opened(Path dir, Consumer<KeyValueFault> onFault, RocksSettings settings)
             throws RocksDBException {
-        RocksSettings settings = new RocksSettings(mayCreate);
         RocksDB db;
         try {
             db = RocksDB.open(settings.options(), dir.toString());

@@ -21,13 +21,21 @@ import org.rocksdb.WALRecoveryMode;
  * point-in-time recovery, would silently drop everything behind the damage.
  */
 final class RocksSettings implements AutoCloseable {
+    static final int USUAL_MIB = 16;
     private static final long MIB = 1 << 20;
 
-    private final Cache cache = new LRUCache(16 * MIB, 2);
+    private final Cache cache;
     private final Filter bloom = new BloomFilter(10);
     private final Options options = new Options();
 
     RocksSettings(boolean mayCreate) {
+        this(mayCreate, USUAL_MIB);
+    }
+
+    /** @param mebibytes of the block cache, and of each memtable */
+    RocksSettings(boolean mayCreate, int mebibytes) {
+        cache = new LRUCache(mebibytes * MIB, 2);
+        options.setWriteBufferSize(mebibytes * MIB);
         options.setCreateIfMissing(mayCreate);
         safety();
         bounds();
@@ -50,8 +58,7 @@ final class RocksSettings implements AutoCloseable {
     }
 
     private void bounds() {
-        options.setWriteBufferSize(16 * MIB)
-                .setMaxWriteBufferNumber(3)
+        options.setMaxWriteBufferNumber(3)
                 .setMemtablePrefixBloomSizeRatio(0.02)
                 .setMemtableWholeKeyFiltering(true)
                 .setTargetFileSizeBase(32 * MIB)

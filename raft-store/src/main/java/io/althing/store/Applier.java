@@ -32,6 +32,7 @@ import io.althing.store.kv.WriteSet;
 import io.althing.store.state.BatchState;
 import io.althing.store.state.DecodedRows;
 import io.althing.store.state.EncodedRow;
+import io.althing.store.state.GroupSizes;
 import io.althing.store.state.ReadCache;
 import io.althing.store.state.RowCache;
 import io.althing.store.state.StoredState;
@@ -71,6 +72,7 @@ public final class Applier {
     private final AuditEntryCodec entries;
     private final Evaluator evaluator;
     private final RowCache cache = new RowCache();
+    private final GroupSizes sizes = new GroupSizes();
     private final RecentMarks recent = new RecentMarks();
     private final Set<Table<?>> changed = new HashSet<>();
     private final KnownRequests known;
@@ -196,7 +198,7 @@ public final class Applier {
 
     /** Applies as many of the records as fit into one batch. */
     private List<Optional<Result>> batch(List<LogRecord> records) {
-        var batch = new BatchState(store, states, rows, cache);
+        var batch = new BatchState(store, states, rows, cache, sizes);
         var results = new ArrayList<Optional<Result>>();
         var passed = new ArrayList<AppliedMark>();
         AppliedMark reached = mark;

@@ -171,21 +171,28 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        if (outcome instanceof Outcome.Accepted(List<Event> events) && events.size() == 1
-                && endsThere(events.getFirst())) {
+        if (outcome instanceof Outcome.Accepted(List<Event> events) && endThere(events)) {
             return outcome;
         }
+
         Outcome ended = SegmentRollbacks.after(context, Settlement.settle(context, outcome));
         return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
     }
 
-    /** The frequent events that no further rule follows up. */
-    private static boolean endsThere(Event event) {
-        return switch (event) {
-            case Event.TagSet tag -> !tag.key().equals(GovernedAlias.TAG);
-            case Event.TagDeleted _,Event.VersionRegistered _,Event.AliasMoved _ -> true;
-            default -> false;
-        };
+    /** Whether all are frequent events that no further rule follows up. */
+    private static boolean endThere(List<Event> events) {
+        for (Event event : events) {
+            boolean ends = switch (event) {
+                case Event.TagSet tag -> !tag.key().equals(GovernedAlias.TAG);
+                case Event.TagDeleted _,Event.AliasMoved _,Event.VersionRegistered _,Event.OriginRecorded _,Event.VersionTagged _,Event.VersionReady _ ->
+                    true;
+                default -> false;
+            };
+            if (!ends) {
+                return false;
+            }
+        }
+        return !events.isEmpty();
     }
 
     private Outcome dispatch(DecisionContext context, Command command) {

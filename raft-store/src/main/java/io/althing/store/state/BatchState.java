@@ -27,13 +27,15 @@ public final class BatchState implements RegistryState {
     private final StoredState stored;
     private final StateCodec codec;
     private final RowCache cache;
+    private final GroupSizes sizes;
     private final Map<RowCache.Slot, RowCache.Row> pending = new HashMap<>();
     private final Map<RowCache.Slot, RowCache.Row> read = new HashMap<>();
     private final Map<RowCache.Slot, StateDelta.Change<?>> held = new HashMap<>();
     private long readBytes;
     private long changedBytes;
 
-    public BatchState(KeyValueView base, StateCodec codec, DecodedRows rows, RowCache cache) {
+    public BatchState(KeyValueView base, StateCodec codec, DecodedRows rows, RowCache cache, GroupSizes sizes) {
+        this.sizes = sizes;
         this.overlay = new Overlay(base);
         this.stored = new StoredState(overlay, rows);
         this.codec = codec;
@@ -87,6 +89,11 @@ public final class BatchState implements RegistryState {
         return stored.keys(table, prefix, after, limit);
     }
 
+    @Override
+    public boolean exceeds(Table<?> table, String group, int rows) {
+        return sizes.exceeds(table, group, rows, () -> keys(table, group + "/", Optional.empty(), rows + 1).size());
+    }
+
     /** Whether it is time to write it. A short log entry can change long rows. */
     public boolean isFull() {
         return changedBytes >= MOST_BYTES;
@@ -109,6 +116,7 @@ public final class BatchState implements RegistryState {
             overlay.delete(key);
         } else {
             overlay.put(key, value);
+            sizes.written(change.table(), change.key());
         }
     }
 

@@ -18,12 +18,12 @@ public final class AuditIndexFiles {
     /** Opens the store, or an empty one in its place if it is damaged. */
     public static KeyValue open(Path directory) throws IOException {
         try {
-            return RocksKeyValue.open(directory);
+            return RocksKeyValue.openSmall(directory);
         } catch (KeyValueFault.StateDamaged damage) {
             LOG.warn("the audit index is damaged ({}: {}); it is deleted and built again", damage.file(),
                     damage.what());
             Trees.delete(directory);
-            return RocksKeyValue.open(directory);
+            return RocksKeyValue.openSmall(directory);
         }
     }
 }

@@ -66,7 +66,7 @@ public final class Quotas {
         for (String key : Set.copyOf(deleted)) {
             more -= state.get(table, Table.key(model, key)).isPresent() ? 1 : 0;
         }
-        return more > 0 && more + state.keys(table, model + "/", Optional.empty(), MOST).size() > MOST
+        return more > 0 && state.exceeds(table, model.value(), MOST - more)
                 ? Optional.of(DecisionContext.invalid(noun, set.getFirst(),
                         CatalogRefusal.MODEL_IS_FULL, MOST, noun))
                 : Optional.empty();

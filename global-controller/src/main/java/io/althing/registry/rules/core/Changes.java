@@ -12,7 +12,18 @@ import java.util.TreeSet;
 
 /** Changed rows over a state, under the keys with which they are stored. */
 final class Changes implements RegistryState {
-    private record Slot(Table<?> table, String key) {}
+    /** Its methods are written out, as a record's own are made of method handles, which the first compiler calls one by one. */
+    private record Slot(Table<?> table, String key) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Slot slot && key.equals(slot.key) && table.equals(slot.table);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * table.hashCode() + key.hashCode();
+        }
+    }
 
     private final RegistryState base;
     private final Map<Slot, StateDelta.Change<?>> changes = new LinkedHashMap<>();

@@ -129,7 +129,7 @@ public final class Alarms {
             case Event.AlarmEnded e -> draft.update(Table.ALARMS, key(e.model(), e.region(), e.metric()),
                     was -> new Alarm(was.model(), was.region(), was.version(), was.metric(), false, was.basis(),
                             was.since(), e.end() == Alarm.End.ACCEPTED ? at.index() : was.accepted(), at.index()));
-            default -> {
+            case Event.TargetChanged _,Event.RegionRemoved _ -> {
                 left(draft, event).forEach(alarm -> {
                     draft.delete(Table.ALARMS, key(alarm.model(), alarm.region(), alarm.metric()));
                     if (alarm.open() || alarm.accepted() > 0) {
@@ -138,6 +138,8 @@ public final class Alarms {
                 });
                 forgiven(draft, event)
                         .forEach(alarm -> draft.delete(Table.LEFT_DEGRADED, Table.key(alarm.model(), alarm.region())));
+            }
+            default -> {
             }
         }
     }
