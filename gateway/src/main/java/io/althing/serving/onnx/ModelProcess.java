@@ -48,6 +48,7 @@ final class ModelProcess {
     private final Set<ModelSession> sessions = new HashSet<>();
     /** Where Linux tells the memory of the JVM, which may be a grandchild. */
     private List<Path> statuses = List.of();
+    private Optional<List<ModelSession>> suspects = Optional.empty();
     private int numbers;
     private boolean emptied;
     private volatile long measured;
@@ -108,16 +109,24 @@ final class ModelProcess {
     /** Also for one that still runs but makes no sense any more. */
     private void ended(String why) {
         List<ModelSession> all = sessions();
-        record Asked(ModelSession session, long since) {}
-        List<ModelSession> suspects = all.stream().filter(ModelSession::busy)
-                .map(session -> new Asked(session, session.busySince())).sorted(Comparator.comparingLong(Asked::since))
-                .limit(MOST_SUSPECTS).map(Asked::session).toList();
+        List<ModelSession> suspected = suspects();
         boolean alone = all.size() == 1 && !stuck;
         all.forEach(session -> session.ended(why,
-                alone ? Blame.CULPRIT : suspects.contains(session) ? Blame.SUSPECT : Blame.INNOCENT));
+                alone ? Blame.CULPRIT : suspected.contains(session) ? Blame.SUSPECT : Blame.INNOCENT));
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
         connections.close();
+    }
+
+    /** As they were at the first sign of its end. */
+    private synchronized List<ModelSession> suspects() {
+        record Asked(ModelSession session, long since) {}
+        if (suspects.isEmpty()) {
+            suspects = Optional.of(sessions.stream().filter(ModelSession::busy)
+                    .map(session -> new Asked(session, session.busySince()))
+                    .sorted(Comparator.comparingLong(Asked::since)).limit(MOST_SUSPECTS).map(Asked::session).toList());
+        }
+        return suspects.get();
     }
 
     private synchronized List<ModelSession> sessions() {
@@ -150,7 +159,7 @@ final class ModelProcess {
 
     /** Half of its memory stays for the runs. A directory that the system has swept away cannot be shown to it again. */
     synchronized boolean takes(long bytes) {
-        return !kept() && !stuck && !emptied && !end.isDone() && sessions.size() < MOST_VERSIONS
+        return !kept() && !stuck && !emptied && suspects.isEmpty() && !end.isDone() && sessions.size() < MOST_VERSIONS
                 && memory() + bytes <= terms.memoryBytes() / 2 && Files.isDirectory(files);
     }
 
@@ -263,6 +272,7 @@ final class ModelProcess {
 
     /** A connection has failed, so it ends. That of a process that crashes breaks before the exit is known. */
     CompletableFuture<String> broke(Throwable how) {
+        var _ = suspects();
         if (how instanceof ModelMessage.Unreadable) {
             kill("it sent " + how.getMessage());
         }
