@@ -88,7 +88,7 @@ final class PolicyFields {
             case "object" -> !type.has("properties")
                     ? "map" + atMost(type, "maxProperties", "")
                     : type.has("maxProperties") ? "one of its fields" : "group";
-            case "string" -> field.path("$ref").asText().endsWith("uration")
+            case "string" -> field.path("$ref").asText().endsWith("/duration")
                     ? "duration"
                     : "text" + atMost(type, "maxLength", " characters");
             case "integer", "number" -> type.path("type").asText() + ", " + range(type);

@@ -51,7 +51,8 @@ public final class PolicyDoubts {
                         + " `rollout promote --reason`; shorten a deny window, or move an allow window");
         return Stream.of(required, metrics, tooRare(policy.analysis()),
                 policy.testers().stream().flatMap(PolicyDoubts::unsendable), windows, withoutCanary(policy),
-                unwatched(policy), nothingMirrored(policy)).flatMap(Function.identity());
+                unwatched(policy), withoutErrors(policy.analysis()), nothingMirrored(policy))
+                .flatMap(Function.identity());
     }
 
     /** False also if it takes too many windows to tell. */
@@ -88,6 +89,14 @@ public final class PolicyDoubts {
                         && policy.probation().isZero())
                 .map(monitoring -> "a version that fails every request is not rolled back, since nobody gets the"
                         + " previous one to compare with; give error_rate an slo, or add a monitoring with a holdback");
+    }
+
+    private static Stream<String> withoutErrors(RegionPolicy.Analysis analysis) {
+        return !analysis.metrics().isEmpty()
+                && analysis.metrics().stream().map(MetricNames::source).noneMatch(MetricNames.Source.REQUESTS::equals)
+                        ? Stream.of(
+                                "analysis.metrics replaces the profile's list, so a version that fails requests can pass; add error_rate")
+                        : Stream.empty();
     }
 
     private static Stream<String> beyondCap(MetricRule rule) {

@@ -8,6 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyDoubtsTest {
+    private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase}, ";
+
     private static List<String> doubts(String spec) {
         return PolicyDoubts.of(AnalysisForecastTest.policy("eu-west", spec));
     }
@@ -33,7 +35,16 @@ class PolicyDoubtsTest {
             {name: bought, kind: rate, bad: decrease, rollbackBeyond: {ratio: 0.2}} | write {ratio: 0.8}
             """)
     void a_metric_that_cannot_do_what_is_meant_gets_a_warning(String metric, String advice) {
-        assertThat(doubts("{analysis: {metrics: [" + metric + "]}}")).singleElement().asString().endsWith(advice);
+        String list = metric.contains("error_rate") ? metric : ERRORS + metric;
+        assertThat(doubts("{analysis: {metrics: [" + list + "]}}")).singleElement().asString().endsWith(advice);
+    }
+
+    @Test
+    void a_list_of_metrics_that_leaves_out_errors_gets_a_warning() {
+        String accuracy = "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}";
+        assertThat(doubts("{analysis: {metrics: [" + accuracy + "]}}")).singleElement().asString()
+                .endsWith("add error_rate");
+        assertThat(doubts("{analysis: {metrics: [" + ERRORS + accuracy + "]}}")).isEmpty();
     }
 
     @ParameterizedTest
@@ -54,7 +65,7 @@ class PolicyDoubtsTest {
             {setWeight: 100} | 0
             """)
     void a_business_metric_that_only_copies_could_prove_gets_a_warning(String steps, int warnings) {
-        assertThat(doubts("{strategy: {canary: {steps: [" + steps + "]}}, analysis: {metrics: ["
+        assertThat(doubts("{strategy: {canary: {steps: [" + steps + "]}}, analysis: {metrics: [" + ERRORS
                 + "{name: bought, kind: rate, bad: decrease, promoteWithin: {absolute: 0.02}}]}}")).hasSize(warnings);
     }
 

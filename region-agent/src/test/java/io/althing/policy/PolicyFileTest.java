@@ -121,7 +121,7 @@ class PolicyFileTest {
         assertThat(faults).extracting(PolicyFault::toString).containsExactlyInAnyOrder(
                 "eu-west.yaml:3: metadata.region is EU: must be a region's name: a lower-case letter, then lower-case letters, digits or dashes",
                 "eu-west.yaml:8: spec.strategy.canary.steps[0].setWeight is 0.005: must be a multiple of 0.01",
-                "eu-west.yaml:9: spec.strategy.canary.steps[1].pause.duration is 20 minutes: must be whole number and unit: 500ms, 30s, 10m, 2h",
+                "eu-west.yaml:9: spec.strategy.canary.steps[1].pause.duration is 20 minutes: must be whole number and unit: 500ms, 30s, 10m, 2h, 7d",
                 "eu-west.yaml:10: spec.strategy.canary.steps[2] is {\"setWeight\":100,\"pause\":{}}: must have exactly one of setWeight, mirror, pause",
                 "eu-west.yaml:12: spec.analysis.minSampleSze is 400: is not a field of a policy; here one may write interval, minSampleSize, maxDuration, alpha, onInconclusive, agreement, onNoData, metrics",
                 "eu-west.yaml:13: spec.analysis.alpha.rollback is 1: must be from 0.000000000001 to 0.5",

@@ -22,7 +22,8 @@ class PolicyPagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/reference/policy.md", "docs/guides/policies.md",
-            "docs/guides/gitops.md", "docs/guides/probation.md", "docs/guides/signals.md", "docs/guides/watch.md"})
+            "docs/guides/gitops.md", "docs/guides/probation.md", "docs/guides/signals.md", "docs/guides/watch.md",
+            "docs/guides/labels.md"})
     void every_policy_on_a_page_is_valid(String page) throws IOException {
         List<String> examples = EXAMPLE.matcher(Files.readString(PAGES.resolve(page))).results()
                 .map(found -> found.group(1) == null ? found.group(2) : found.group(1)).toList();
