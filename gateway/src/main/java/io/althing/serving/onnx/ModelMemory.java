@@ -7,7 +7,6 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -65,7 +64,7 @@ public final class ModelMemory {
         return used() + bytes <= limit;
     }
 
-    /** Whether it is a rollback target that stays loaded as long as any version of its model does. */
+    /** Whether it is a rollback target that stays loaded as long as its model's stable version does. */
     static boolean staysWithItsModel(PlacedVersion version) {
         return version.role() == Role.RESERVE && version.bytes() > LARGE;
     }
@@ -100,14 +99,13 @@ public final class ModelMemory {
     /** Those first that have been idle for longest. */
     private List<PlacedVersion> idle(long now) {
         record Idle(PlacedVersion version, long nanos) {}
-        List<Idle> all = backends.stream().flatMap(ModelProcesses::versions)
-                .map(version -> new Idle(version, now - version.used())).toList();
-        Map<ModelName, Long> models = all.stream()
-                .collect(Collectors.toMap(each -> each.version().wanted().model(), Idle::nanos, Math::min));
-        return all.stream()
-                .map(each -> staysWithItsModel(each.version())
-                        ? new Idle(each.version(), models.getOrDefault(each.version().wanted().model(), 0L) - 1)
-                        : each)
+        List<PlacedVersion> loaded = backends.stream().flatMap(ModelProcesses::versions)
+                .filter(version -> !version.loading()).toList();
+        Set<ModelName> served = loaded.stream().filter(version -> version.role() != Role.RESERVE)
+                .map(version -> version.wanted().model()).collect(Collectors.toSet());
+        return loaded.stream()
+                .filter(version -> !(staysWithItsModel(version) && served.contains(version.wanted().model())))
+                .map(version -> new Idle(version, now - version.used()))
                 .filter(each -> each.nanos() >= IDLE.toNanos())
                 .sorted(Comparator.comparingLong(Idle::nanos).reversed()).map(Idle::version).toList();
     }

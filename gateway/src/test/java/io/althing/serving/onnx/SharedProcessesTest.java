@@ -3,12 +3,12 @@ package io.althing.serving.onnx;
 import static io.althing.serving.onnx.ModelProcessesTest.SOON;
 import static io.althing.serving.onnx.OnnxRuntimeModelsTest.outside;
 import static io.althing.serving.onnx.OnnxRuntimeModelsTest.rounds;
-import static io.althing.serving.runtime.ModelRuntimeContract.V1;
 import static io.althing.serving.runtime.ModelRuntimeContract.fixture;
 import static io.althing.serving.runtime.ModelRuntimeContract.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.hosting.Outcome;
 import io.althing.serving.hosting.VersionBed;
 import io.althing.serving.oip.InferRequest;
@@ -61,8 +61,12 @@ class SharedProcessesTest {
     }
 
     private PlacedVersion load(Path file, Role role) throws Exception {
+        return load(new ModelName("m" + open.size()), file, role);
+    }
+
+    private PlacedVersion load(ModelName model, Path file, Role role) throws Exception {
         var version = (PlacedVersion) processes.load(
-                new WantedVersion(new ModelName("m" + open.size()), V1, file, ModelSchema.UNKNOWN), role);
+                new WantedVersion(model, new VersionId("v" + open.size()), file, ModelSchema.UNKNOWN), role);
         open.add(version);
         return version;
     }
@@ -200,5 +204,24 @@ class SharedProcessesTest {
         assertThat(target.loading()).isTrue();
         target.serves(Role.STABLE);
         assertThat(session(target).process()).isEqualTo(session(busy).process());
+    }
+
+    @Test
+    void a_large_rollback_target_is_loaded_whenever_its_stable_version_is(@TempDir Path large) throws Exception {
+        Files.write(large.resolve("weights"), new byte[17 << 20]);
+        PlacedVersion stable = load(digits, Role.STABLE);
+        PlacedVersion target = load(stable.wanted().model(), fixture(large), Role.RESERVE);
+        now.addAndGet(MINUTE.toNanos());
+        stable.infer(rows(1));
+        memory.limit(1);
+        processes.tidy();
+        assertThat(target.loading()).isFalse();
+
+        pass(MINUTE);
+        processes.tidy();
+        assertThat(List.of(stable, target)).allMatch(PlacedVersion::loading);
+
+        stable.infer(rows(1));
+        assertThat(session(target).process()).isEqualTo(session(stable).process());
     }
 }

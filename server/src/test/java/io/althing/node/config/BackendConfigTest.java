@@ -48,7 +48,7 @@ class BackendConfigTest {
                                 upstreamRequests: 4
                                 backends:
                                   - {tags: [kind=chat], protocol: openai, upstream: 'http://llm:8000/v1', credentials: llm.token, loadSeconds: 900}
-                                  - {models: [digits], modelMemory: 512}
+                                  - {models: [digits], modelMemory: 512, ownProcess: true}
                                   - {models: ["rank-*"], router: 'http://splitter/targets'}
                                   - {models: [churn], protocol: kserve-v1, upstream: 'http://127.0.0.1:$port', command: [serve, --workers, 2, $port]}
                                 """))
@@ -60,7 +60,7 @@ class BackendConfigTest {
             assertThat(chat.requests()).isEmpty();
         });
         assertThat(entries.get(0).loading()).hasMinutes(15);
-        assertThat(entries.get(1).backend(TIMEOUT)).contains(new Backend.Onnx(512L << 20, TIMEOUT));
+        assertThat(entries.get(1).backend(TIMEOUT)).contains(new Backend.Onnx(512L << 20, TIMEOUT, false));
         assertThat(entries.get(2).backend(TIMEOUT)).isEmpty();
         assertThat(entries.get(3).protocol()).contains(Protocol.KSERVE_V1);
         assertThat(entries.get(3).command()).contains(List.of("serve", "--workers", "2", "$port"));
@@ -77,6 +77,7 @@ class BackendConfigTest {
             models: [m], upstream: 'http://a:1', protocol: soap | kserve-v1
             models: [m], upstream: 'http://a:1', router: 'http://b:1' | upstream has no effect beside router
             models: [m], upstream: 'http://a:1', modelMemory: 512 | modelMemory has no effect
+            models: [m], upstream: 'http://a:1', ownProcess: true | ownProcess has no effect
             models: [m], upstream: 'http://a:1', openai: {silenceSeconds: 5} | without `protocol: openai`
             models: [m], upstream: 'http://a:1', loadSeconds: 0 | loadSeconds must be 1 to 86400, not 0
             models: [m], upstream: 'http://a:1', command: [serve] | both must name $port
@@ -94,15 +95,16 @@ class BackendConfigTest {
             watch.read(written("# nothing but a comment\n"));
             watch.read(written("backends: [{models: [m]}]\n"));
             watch.read(written("backends: [{models: [m]}]\n"));
+            watch.read(written("totalModelMemory: 512\nbackends: [{models: [m]}]\n"));
             assertThat(watch.fault()).isEmpty();
 
             watch.read(written("backends: [{models: [m]}, {model: n}]\n"));
             assertThat(watch.fault()).get().asString().contains("the former backends stay in use", "backends[1]");
 
-            watch.read(written("name: other\nbackends: [{models: [m]}]\n"));
+            watch.read(written("name: other\ntotalModelMemory: 512\nbackends: [{models: [m]}]\n"));
             assertThat(watch.fault()).get().asString().contains("restart the agent");
         }
-        assertThat(used).containsExactly(2);
+        assertThat(used).containsExactly(2, 2);
     }
 
     @Test
