@@ -14,7 +14,7 @@
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>
 @elseif(page.entries().isEmpty() && page.search().from().isPresent())<p class="empty">No older entry matches.</p>
 @elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches.@if(page.typed()) Each field takes a whole name, not a part of it.@endif@if(!page.search().text("actor").isEmpty()) Give an actor's name with its capitals: the pages of rollouts show people in lower case.@endif</p>@else
-@template.console.count(shown = page.entries().size(), one = "entry", many = "entries", whole = page.next().isEmpty() && page.search().from().isEmpty())
+@template.console.count(shown = page.entries().size(), one = "entry", many = "entries", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total())
 @template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>
 `)

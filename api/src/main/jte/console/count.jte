@@ -1,5 +1,8 @@
+@import io.althing.console.layout.Total
+@import java.util.Optional
 @param int shown
 @param String one
 @param String many
 @param boolean whole
-<p class="note" id="count">${shown} ${shown == 1 ? one : many}@if(!whole) on this page@endif</p>
+@param Optional<Total> total = java.util.Optional.empty()
+<p class="note" id="count">@if(!whole && total.isPresent())${shown} of ${total.get().words()} ${many}@else${shown} ${shown == 1 ? one : many}@if(!whole) on this page@endif@endif</p>

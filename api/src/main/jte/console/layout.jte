@@ -29,7 +29,7 @@
 @endif
 <main id="content" tabindex="-1">
 <div id="cut-off">@if(layout.silent().isPresent())
-<p class="band"><span role="alert">This region has been out of step with the others</span>@if(layout.silent().get().toSeconds() > 0) for at least ${Words.duration(layout.silent().get())}@endif. <span role="alert">They may be down or cut off, or this node may be catching up, have a disk that hangs, or have been removed. What you see may be old. For a rollback or another change, open the console of another region.</span>@template.console.consoles(layout = layout)</p>
+<p class="band"><span role="alert">This region has been out of step with the others</span>@if(layout.silent().get().toSeconds() > 0)<span class="since"> for at least ${Words.duration(layout.silent().get())}</span>@endif. <span role="alert">They may be down or cut off, or this node may be catching up, have a disk that hangs, or have been removed. What you see may be old. For a rollback or another change, open the console of another region.</span>@template.console.consoles(layout = layout)</p>
 @endif</div>
 ${content}
 </main>

@@ -46,6 +46,10 @@ public record MadeOf(Optional<VersionId> parent, Optional<String> run, Optional<
         return digits.group(1);
     }
 
+    MadeOf withAnyParent() {
+        return new MadeOf(Optional.empty(), run, dataset, code, features, component, base);
+    }
+
     /** The dataset, if all its digits are given. */
     Optional<Sha256> wholeDataset() {
         return dataset.filter(digits -> digits.length() == DIGITS).map(Sha256::new);

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,16 +62,36 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
      * @throws IllegalArgumentException unless the order {@linkplain Order#gave gave} that position
      */
     public Found<VersionEntry> page(RegistryState state, Optional<String> after, int size) {
-        var selection = new Selection<ModelVersion>(order, after, size);
         var entries = new VersionEntries(state);
+        return select(state, after, size, entries::of, row -> hasStage(row, entries::of));
+    }
+
+    /**
+     * The same without the indexes of stages and parents, which know only names as they were stored.
+     *
+     * @param child decides in place of the condition on the parent
+     */
+    public Found<VersionEntry> page(RegistryState state, Optional<String> after, int size,
+            Function<ModelVersion, VersionEntry> entry, Predicate<ModelVersion> child) {
+        return new VersionSearch(model, name, tags, Set.of(), metrics, parameters, madeOf.withAnyParent(), created,
+                order)
+                .select(state, after, size, entry, child.and(row -> hasStage(row, entry)));
+    }
+
+    private boolean hasStage(ModelVersion row, Function<ModelVersion, VersionEntry> entry) {
+        return stages.isEmpty() || stages.contains(entry.apply(row).stages().overall());
+    }
+
+    private Found<VersionEntry> select(RegistryState state, Optional<String> after, int size,
+            Function<ModelVersion, VersionEntry> entry, Predicate<ModelVersion> wanted) {
+        var selection = new Selection<ModelVersion>(order, after, size);
         candidates(state, selection, version -> {
             if (matches(version)) {
-                selection.offer(position(version), () -> Optional.of(version)
-                        .filter(row -> hasTags(state, row)
-                                && (stages.isEmpty() || stages.contains(entries.of(row).stages().overall()))));
+                selection.offer(position(version),
+                        () -> Optional.of(version).filter(row -> hasTags(state, row) && wanted.test(row)));
             }
         });
-        return selection.page(entries::of);
+        return selection.page(entry);
     }
 
     /** May name a version twice. */

@@ -5,7 +5,6 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.json.Json;
 import io.althing.catalog.Found;
-import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.catalog.VersionSearch;
 import io.althing.codec.AuditEntryCodec;
@@ -21,6 +20,7 @@ import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
 import io.althing.console.layout.Search;
 import io.althing.console.layout.StoryLine;
+import io.althing.console.layout.Total;
 import io.althing.console.model.EditPage;
 import io.althing.console.model.ModelPage;
 import io.althing.console.model.RegisterPage;
@@ -45,6 +45,7 @@ import io.althing.history.JoinedSearch;
 import io.althing.history.LogEntry;
 import io.althing.history.Names;
 import io.althing.history.Postmortem;
+import io.althing.history.RenamedVersions;
 import io.althing.history.RolloutRows;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
@@ -177,7 +178,9 @@ public final class ConsoleResource implements Resource {
         pages.page(routes, VersionList.PATH, context -> {
             Search wanted = wanted(context, VersionList.PATH, VersionList.FIELDS);
             return new Draft<>("versionList", "Versions", "models",
-                    (state, layout) -> Optional.of(VersionList.of(state, wanted, layout)), UnaryOperator.identity());
+                    (state, layout) -> Optional
+                            .of(VersionList.of(state, wanted, layout, model -> history.names(state, model))),
+                    UnaryOperator.identity());
         });
         for (EditPage.Act act : EditPage.Act.values()) {
             pages.page(routes, "/console/models/:model/" + Words.of(act), context -> edit(context, act));
@@ -382,8 +385,7 @@ public final class ConsoleResource implements Resource {
                         .distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
                         .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
-                        .map(new VersionEntries(state)::of)
-                        .map(entry -> ModelPage.followed(state, entry, page.past().names())).toList(),
+                        .map(new RenamedVersions(state, page.past().names())::entry).toList(),
                 newest.next().isPresent())).join().value();
     }
 
@@ -402,36 +404,28 @@ public final class ConsoleResource implements Resource {
         return new Draft<>("rollouts", "Rollouts", "rollouts",
                 (state, layout) -> Optional.of(RolloutList.of(state, wanted, layout)),
                 page -> {
-                    Optional<Names> names = names(wanted);
-                    return page.following(names).filled(JoinedSearch.following(search, former(names, wanted)),
+                    Optional<Names> names = wanted.get("model")
+                            .map(model -> read(state -> history.names(state, ModelName.of(model))));
+                    return page.following(names).filled(JoinedSearch.following(search, former(wanted)),
                             api.store());
                 });
     }
 
-    /** Of the model that the search names; none while old audit entries cannot be read. */
-    private Optional<Names> names(Search wanted) {
-        try {
-            return wanted.get("model").map(ModelName::of).map(history::names);
-        } catch (ColdStoreFault _) {
-            return Optional.empty();
-        }
-    }
-
     /** What the model or the version that the search names was called before. */
-    private List<Names.Former> former(Optional<Names> names, Search wanted) {
-        return names.map(known -> wanted.get("version")
-                .flatMap(version -> read(state -> state.get(Table.VERSIONS, Table.key(known.model(), version))))
-                .map(known::former).orElseGet(known::former)).orElse(List.of());
+    private List<Names.Former> former(Search wanted) {
+        return wanted.get("model").map(model -> history.former(ModelName.of(model), wanted.get("version")))
+                .orElse(List.of());
     }
 
     private Draft<PageLayout> audit(RoutingContext context) {
         Search wanted = wanted(context, "/console/audit", AuditPage.FIELDS);
         AuditSearch.Query query = AuditPage.query(wanted, api.clock().instant());
         return new Draft<>("audit", "Audit log", "audit", (state, layout) -> Optional.of(layout), layout -> {
-            List<Names.Former> former = former(names(wanted), wanted);
+            List<Names.Former> former = former(wanted);
             AuditSearch.Page found = AuditPage
                     .withApprovals(JoinedSearch.following(search, former), wanted, api.store()).find(query);
-            return new AuditPage(layout, wanted, lines(found), found.next().map(wanted::next), former);
+            return new AuditPage(layout, wanted, lines(found), found.next().map(wanted::next), former,
+                    Optional.of(new Total(api.store().audit().size(), false)).filter(_ -> wanted.wanted().isEmpty()));
         });
     }
 

@@ -15,6 +15,7 @@ import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import io.althing.search.AuditSearch;
+import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.time.Duration;
@@ -118,6 +119,25 @@ public final class History {
     public Names names(ModelName model) {
         return read(state -> state.get(Table.MODELS, model.value())).map(row -> Names.of(log, row))
                 .orElseGet(() -> Names.none(model));
+    }
+
+    /** The same for lists and searches, which must not depend on a cold store: no renames while old audit entries cannot be read. */
+    public Names names(RegistryState state, ModelName model) {
+        try {
+            return state.get(Table.MODELS, model.value()).map(row -> Names.of(log, row))
+                    .orElseGet(() -> Names.none(model));
+        } catch (ColdStoreFault _) {
+            return Names.none(model);
+        }
+    }
+
+    /** What the model, or this version of it, was called before; as {@link #names(RegistryState, ModelName)} knows it. */
+    public List<Names.Former> former(ModelName model, Optional<String> version) {
+        return read(state -> {
+            Names names = names(state, model);
+            return version.flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name))).map(names::former)
+                    .orElseGet(names::former);
+        });
     }
 
     /** The reports under each name that the model has had, oldest first, and with the names that its versions have now. */

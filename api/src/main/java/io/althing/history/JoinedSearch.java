@@ -3,17 +3,19 @@ package io.althing.history;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
-import io.althing.catalog.Order;
+
 import io.althing.search.AuditSearch;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Several searches of the audit log as one, newest first. Any thread; blocks while it reads. */
+/** Several searches of the audit log as one. Any thread; blocks while it reads. */
 public record JoinedSearch(AuditSearch search, List<Part> parts) implements AuditSearch {
     public JoinedSearch {
         parts = List.copyOf(parts);
@@ -28,6 +30,10 @@ public record JoinedSearch(AuditSearch search, List<Part> parts) implements Audi
     public record Part(UnaryOperator<EntryFilter> filter, long first, long last, Predicate<EntryRecord> kept) {
         /** What is asked for. */
         public static final Part ASKED = new Part(UnaryOperator.identity(), 0, Long.MAX_VALUE, _ -> true);
+
+        private boolean has(long index) {
+            return first <= index && index <= last;
+        }
 
         private static Part under(Names.Former name) {
             return new Part(asked -> {
@@ -46,26 +52,28 @@ public record JoinedSearch(AuditSearch search, List<Part> parts) implements Audi
                         Stream.concat(Stream.of(Part.ASKED), names.stream().map(Part::under)).toList());
     }
 
-    /** @throws IllegalArgumentException if the oldest entries are asked for first */
     @Override
     public Page find(Query query) {
-        if (query.order() != Order.NEWEST_FIRST) {
-            throw new IllegalArgumentException("joined searches go from the newest entry back");
+        boolean newest = query.order() == Order.NEWEST_FIRST;
+        Comparator<Long> order = newest ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        var found = new TreeMap<Long, EntryRecord>(order);
+        var unread = new TreeSet<>(order);
+        for (Part part : parts) {
+            long edge = newest ? part.last() : part.first();
+            long start = Collections.max(List.of(edge, query.start().orElse(edge)), order);
+            if (part.has(start)) {
+                Page page = search.find(new Query(part.filter().apply(query.filter()), query.order(),
+                        Optional.of(start), query.limit()));
+                page.entries().stream().filter(entry -> part.has(entry.index())).filter(part.kept())
+                        .forEach(entry -> found.put(entry.index(), entry));
+                page.next().filter(part::has).ifPresent(unread::add);
+            }
         }
-        long start = query.start().orElse(Long.MAX_VALUE);
-        var found = new TreeMap<Long, EntryRecord>(Comparator.reverseOrder());
-        long unread = -1;
-        for (Part part : parts.stream().filter(each -> each.first() <= start).toList()) {
-            Page page = search.find(new Query(part.filter().apply(query.filter()), query.order(),
-                    Optional.of(Math.min(start, part.last())), query.limit()));
-            page.entries().stream().filter(entry -> entry.index() >= part.first()).filter(part.kept())
-                    .forEach(entry -> found.put(entry.index(), entry));
-            unread = Math.max(unread, page.next().filter(next -> next >= part.first()).orElse(-1L));
-        }
-        // from the newest entry on that one search has not read, the others' would leave gaps
-        List<EntryRecord> whole = List.copyOf(found.headMap(unread).values());
+        // from the first entry on that one search has not read, the others' would leave gaps
+        Optional<Long> next = unread.stream().findFirst();
+        List<EntryRecord> whole = List.copyOf(next.map(found::headMap).orElse(found).values());
         return whole.size() > query.limit()
                 ? new Page(whole.subList(0, query.limit()), Optional.of(whole.get(query.limit()).index()))
-                : new Page(whole, Optional.of(unread).filter(next -> next >= 0));
+                : new Page(whole, next);
     }
 }

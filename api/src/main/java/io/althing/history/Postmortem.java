@@ -70,7 +70,7 @@ public record Postmortem(Rollout rollout, boolean ended, Optional<String> rollba
      * The rollout in one region.
      *
      * @param outcome where it came to there, and {@code why}
-     * @param users how many at least got the version, by those figures
+     * @param users how many at least got the version
      * @param metrics the figures that the region reported last, in a step it passed or in its vote
      * @param vote what it said in the latest rollback vote
      */
@@ -314,6 +314,9 @@ public record Postmortem(Rollout rollout, boolean ended, Optional<String> rollba
             }
             counted = evidence(event, region).flatMap(evidence -> evidence.metrics().stream())
                     .mapToLong(metric -> metric.canary().trials()).reduce(counted, Math::max);
+            if (event instanceof Event.RegionRecovery report && report.region().equals(region)) {
+                counted = Math.max(counted, report.canaryUsers().orElse(0L));
+            }
             copied = copies ? counted : copied;
         }
         return counted - copied;

@@ -116,7 +116,7 @@ public record RollbackReport(Rollout rollout, Instant at, List<Region> regions, 
         }).collect(Collectors.joining("; "))).filter(words -> !words.isEmpty());
     }
 
-    /** Regions count users only while they compare the version, and report them with a passed step or a vote. */
+    /** Regions count users only while they compare the version, and report them with a passed step, a vote or their recovery. */
     private String users() {
         long users = parts.stream().mapToLong(Postmortem.Part::users).sum();
         String counted = String.format(Locale.ROOT, users == 1 ? "%,d user" : "%,d users", users);
@@ -128,7 +128,7 @@ public record RollbackReport(Rollout rollout, Instant at, List<Region> regions, 
                 + Words.duration(Duration.ofSeconds(time.seconds())) + ", at up to "
                 + Words.share(time.highestWeightBasisPoints()) + " of a region's traffic";
         if (users == 0) {
-            return "Users" + got + "; no region reported how many";
+            return "Users" + got + "; no region has reported how many";
         }
         return "At least " + counted + got
                 + (time.highestWeightBasisPoints() == BasisPoints.FULL ? "; only the canary's users are counted" : "");

@@ -1,6 +1,7 @@
 package io.althing.http;
 
 import io.althing.audit.json.Json;
+import io.althing.registry.HowTo;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.command.Bounds;
@@ -265,7 +266,7 @@ public final class Call {
             confirmed = true;
             return read.value().orElse(null) instanceof Outcome.Rejected rejected
                     && rejected.rejection() instanceof Rejection.NotPermitted refusal
-                            ? Future.failedFuture(Problems.of(refusal, actor).asException())
+                            ? Future.failedFuture(refused(refusal).asException())
                             : Future.succeededFuture();
         });
     }
@@ -303,9 +304,16 @@ public final class Call {
 
     private Receipt accepted(Receipt receipt) {
         receipt.rejection().ifPresent(why -> {
-            throw conditions.unmet(receipt).orElseGet(() -> Problems.of(why, actor)).asException();
+            throw conditions.unmet(receipt).orElseGet(() -> refused(why)).asException();
         });
         return receipt;
+    }
+
+    /** The console's dialogs name buttons in place of commands. */
+    private Problem refused(Rejection why) {
+        return header("X-Requested-With").filter("console"::equals).isPresent()
+                ? HowTo.withButtons(() -> Problems.of(why, actor))
+                : Problems.of(why, actor);
     }
 
     /** Reads what a change led to, as soon as this node has applied it. */

@@ -33,7 +33,7 @@ public final class Problems {
                     : Problem.of("not-permitted", 403, r.detail());
             case Rejection.BadSignature r -> Problem.of("bad-signature", 403, r.detail()).with("field", "signature");
             case Rejection.InvalidField r -> invalid(r);
-            case Rejection.NotNow r -> Problem.of("not-now", 409, r.detail()).with("rule", r.rule());
+            case Rejection.NotNow r -> notNow(r);
             case Rejection.RequestIdReused r -> Problem.of("request-id-reused", 422, r.detail())
                     .with("field", "Idempotency-Key");
         };
@@ -165,6 +165,12 @@ public final class Problems {
         } catch (IllegalArgumentException e) {
             throw invalidField(field, String.valueOf(e.getMessage())).asException();
         }
+    }
+
+    private static Problem notNow(Rejection.NotNow refusal) {
+        Problem problem = Problem.of("not-now", 409, refusal.detail()).with("rule", refusal.rule());
+        return refusal.unmoved().flatMap(Rejection.Unmoved::unquarantined)
+                .map(version -> problem.with("unquarantined", version.value())).orElse(problem);
     }
 
     private static Problem invalid(Rejection.InvalidField refusal) {

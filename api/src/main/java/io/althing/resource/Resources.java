@@ -24,6 +24,7 @@ import io.althing.resource.audit.ReceiptResource;
 import io.althing.resource.audit.TileResource;
 import io.althing.resource.audit.WitnessResource;
 import io.althing.resource.catalog.AliasResource;
+import io.althing.resource.catalog.CatalogSearches;
 import io.althing.resource.catalog.FeatureSetResource;
 import io.althing.resource.catalog.ModelResource;
 import io.althing.resource.catalog.SegmentResource;
@@ -60,8 +61,8 @@ public final class Resources {
                 new ModelResource(api), new VersionResource(), new AliasResource(), new RegionResource(api),
                 new TokenResource(api), new FreezeResource(api), new SegmentResource(), new FeatureSetResource(),
                 new AlarmResource(), new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
-                new HistoryResource(api, history),
-                new AuditResource(audit.search()), new AgentResource(agents, api.region(), api.activity()),
+                new HistoryResource(api, history), new CatalogSearches(history),
+                new AuditResource(audit.search(), history), new AgentResource(agents, api.region(), api.activity()),
                 new ConsoleResource(api, audit.search(), agents),
                 new ArchiveResource(audit.archive()), new StateResource(api, checkpoints),
                 new ClusterResource(api, group.membership(), history), new ReplicaResource(api, group.replica()),

@@ -170,8 +170,8 @@ async function show() {
 function warnInDialog() {
   const old = dialog.querySelector('#ask-old');
   const source = (silence.hidden ? content.querySelector('#cut-off') : silence).cloneNode(true);
-  source.querySelector('.consoles')?.remove();
-  const band = source.textContent.trim().replace(/ for at least .*?\. /, '. ');
+  for (const part of source.querySelectorAll('.consoles, .since')) part.remove();
+  const band = source.textContent.trim();
   if (band || !dialog.open) dialog.querySelector('#ask-consoles').hidden = !band;
   old.hidden = !band && (old.hidden || !dialog.open);
   const words = band || 'This dialog may describe an earlier state. Close it to see the present one.';
@@ -342,14 +342,14 @@ function newKey() {
 
 // These checks need a quorum: a node that is cut off would miss the news.
 // A version that was never rolled out can be archived, or be deleted and its name be given to other files.
-async function unseenReplacement({dataset: {post, version, created}}) {
+async function unseenReplacement({dataset: {post, version, created, archived}}) {
   if (!created) return undefined;
   const now = await read(version);
   const shown = dialog.querySelector('#ask-what').textContent;
   const news = `By now ${now?.version} is the name of another version than this page showed.`;
   if (now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !shown.includes(news)) return news;
-  return post.endsWith('/stage') && now?.declaredStage === 'archived' && !shown.includes('out of the archive')
-    ? `By now ${now.version} is archived, so this also takes it out of the archive.` : undefined;
+  const unarchives = `By now ${now?.version} is archived, so this also takes it out of the archive.`;
+  return post.endsWith('/stage') && now?.declaredStage === 'archived' && archived === undefined && !shown.includes(unarchives) ? unarchives : undefined;
 }
 
 // Since the page was made, a region may have stopped serving the model, and have nothing to compare a canary with, or have got somebody's fix.
@@ -401,13 +401,17 @@ async function unseenEnd({dataset: {post}}, body) {
   return endsInDialog;
 }
 
-// An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.
+const lossesOf = button => button?.losses ? button.losses.split(' ') : [];
+
+// An abort may be urgent, so it asks again only if by now a region would be left with nothing or a bad version.
 async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
-  const now = (await buttonNow(`[data-post="${button.dataset.post}"]`, 2000))?.what ?? '';
-  const shown = dialog.querySelector('#ask-what').textContent;
-  const losses = words => words.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:/g)?.map(loss => loss.replace(/[.,;]$/, '')) ?? [];
-  return losses(now).some(loss => !losses(shown).includes(loss)) ? `By now: ${now}` : undefined;
+  const request = sent;
+  const now = await buttonNow(`[data-post="${button.dataset.post}"]`, 2000);
+  const shown = lossesOf(request.shownAbort ?? button.dataset);
+  if (lossesOf(now).every(loss => shown.includes(loss))) return undefined;
+  request.shownAbort = now;
+  return `By now: ${now.what}`;
 }
 
 const isEmergency = ({post, body}) => post.endsWith('/rollback') && !JSON.parse(body).version;
@@ -538,12 +542,11 @@ async function send() {
     // the quarantine may have begun since the page was made
     if (said?.rule === 'quarantined' && (starts || JSON.parse(body).full)) {
       dialog.querySelector('#ask-options').hidden = dialog.querySelector('#ask-options [value=despiteQuarantine]').parentElement.hidden = false;
-      fault.textContent = fault.textContent.replace('give --despite-quarantine and', 'tick "Despite its quarantine" and give');
     }
     if (!answer || answer.status >= 500) dialog.querySelector('#ask-consoles').hidden = false;
     if (said?.rule === 'nothing-to-go-back-to') renewPreview(pressed.dataset, sent);
     if (emergency && said?.rule === 'rolled-back-already') {
-      fault.textContent = fault.textContent.replace(/(\. If another version does harm|; to take ).*|$/, '. If another version does harm, cancel and press "Roll back" beside it');
+      fault.append('. If another version does harm, cancel and press "Roll back" beside it');
       renewPreview(pressed.dataset, sent);
     }
   } else if (outcome) {
@@ -616,7 +619,7 @@ function takenBack(post, said, wanted, button) {
 
 // An unanswered try under another key, as with another reason, leaves the next one nothing to do.
 function rolledBackBefore(post, said, {version, regions}) {
-  if (said?.rule !== 'rolled-back-already' || !version || said.detail.includes('not quarantined')) return undefined;
+  if (said?.rule !== 'rolled-back-already' || !version || said.unquarantined) return undefined;
   return {result: `${version} is rolled back already.`, stays: true, asked: mayStillServe(post.split('/')[3], version, target => regions?.includes(target.region) ?? true)};
 }
 
@@ -726,7 +729,7 @@ function failure(answer, said, unsettled) {
     const cause = !answer ? 'This node does not answer' : answer.status === 504 ? 'No result came in time' : said?.detail ?? `The node answers ${answer.status}`;
     return `${cause}. The change ${doubt}. Press the button once more, or open the console of another region`;
   }
-  const detail = said?.detail?.replace(/(?<=until )[\d-]{10}T[\d:.]+Z/g, time => Date.parse(time) ? when(new Date(time)) : time);
+  const detail = said?.detail?.replace(/[\d-]{10}T[\d:.]+Z/g, time => Date.parse(time) ? when(new Date(time)) : time);
   const words = REFUSALS[answer.status] ?? detail ?? `The node answers ${answer.status}`;
   if (said?.rule === 'not-awaiting-approval' && !unsettled) return `It is too late to approve or reject: ${words}. If users have the version, only an operator can take it back`;
   const advice = answer.status >= 500 ? '. If it cannot wait, open the console of another region' : '';

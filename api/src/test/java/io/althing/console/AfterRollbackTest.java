@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +106,59 @@ class AfterRollbackTest {
                         + " eu-west voted for the rollback");
         assertThat(List.of("/", rollout, rollout + "/postmortem"))
                 .allSatisfy(path -> assertThat(page(path)).contains(words));
+    }
+
+    @Test
+    void a_persons_rollback_in_the_first_step_has_the_users_of_the_recovery_report() {
+        var id = new RolloutId(Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0).replaceFirst(".*/", ""));
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\"}");
+        Moves.confirm(region, Town.EU);
+        assertThat(page("/")).contains("no region has reported how many");
+
+        region.propose(Town.agent(Town.EU),
+                new Command.ReportRecovery(id, Town.EU, true, "", Town.signed(Town.EU), Optional.of(23L)));
+
+        assertThat(page("/")).contains("rolled back by olga in eu-west. At least 23 users got v2");
+    }
+
+    @Test
+    void a_refusal_names_a_button_to_the_console_and_a_command_to_others() {
+        String again = "{\"model\": \"digits\", \"version\": \"v2\"}";
+        Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+
+        assertThat(region.as(Town.OPERATOR).post("/v1/rollouts", again).body()).contains("althing rollout abort");
+        assertThat(region.as(Town.OPERATOR).with("X-Requested-With", "console").post("/v1/rollouts", again).json()
+                .getString("detail")).contains("press \"Abort\"").doesNotContain("althing");
+    }
+
+    @Test
+    void the_search_by_parent_and_the_children_follow_a_rename() {
+        Command.RegisterVersion like = Town.version(Town.V3);
+        region.propose(Town.OPERATOR,
+                new Command.RegisterVersion(Town.DIGITS, Town.V3, "", like.artifacts(), like.ioSchema(),
+                        new Lineage(Optional.empty(), Optional.empty(), Optional.of(Town.V2), Optional.empty(),
+                                Optional.empty(), new TreeMap<>()),
+                        like.metrics()));
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("base")));
+
+        assertThat(versions("/v1/search/versions?model=digits&parent=base")).containsExactly("v3");
+        assertThat(versions("/v1/models/digits/versions/base/children")).containsExactly("v3");
+        assertThat(versions("/v1/search/versions?model=digits&parent=v1")).isEmpty();
+        assertThat(page("/console/versions?model=digits&parent=base")).contains(">digits v3<", ">1 version<");
+    }
+
+    private List<String> versions(String path) {
+        return api(path).getJsonArray("items").stream().map(item -> ((JsonObject) item).getString("version")).toList();
+    }
+
+    @Test
+    void a_list_of_several_pages_has_its_total() {
+        IntStream.range(0, 60).forEach(i -> region.propose(Town.OPERATOR,
+                new Command.CreateModel(new ModelName("m" + i), "", i < 55 ? "ada" : "bob")));
+
+        assertThat(page("/console/models")).contains(">50 of 61 models<");
+        assertThat(page("/console/models?owner=ada")).contains(">50 of 55 models<");
+        assertThat(page("/console/audit")).containsPattern(">50 of \\d+ entries<");
     }
 
     @Test
@@ -181,6 +235,11 @@ class AfterRollbackTest {
                 .extracting(period -> ((JsonObject) period).getString("version"))
                 .containsExactlyInAnyOrder("v2", "old");
         assertThat(page(MODEL)).doesNotContain("What served where");
+        assertThat(versions("/v1/search/versions?model=figures&stage=deprecated")).containsExactly("v2", "old");
+        assertThat(versions("/v1/search/versions?model=figures&stage=training")).isEmpty();
+        assertThat(api("/v1/models/figures/versions").encode()).contains("deprecated").doesNotContain("training");
+        assertThat(page("/console/versions?model=figures&stage=deprecated")).contains(">2 versions<");
+        assertThat(api("/v1/audit/entries?model=figures&event=model-created").getJsonArray("items")).hasSize(1);
     }
 
     @Test

@@ -199,7 +199,8 @@ class RollbackDialogTest extends RollbackDialogSetUp {
                 """
                         const real = fetch;
                         window.fetch = async (to, how) => to !== location.href ? real(to, how)
-                            : new Response((await (await real(to, how)).text()).replace('digits v1 to everybody', 'no version of digits any more'));
+                            : new Response((await (await real(to, how)).text()).replace('digits v1 to everybody', 'no version of digits any more')
+                                .replace(/data-post="[^"]*abort"/, '$& data-losses="eu-west="'));
                         0""");
         confirmUntil(ANSWERED);
 

@@ -2,7 +2,6 @@ package io.althing.registry;
 
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.PolicySet;
-import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -27,7 +26,7 @@ public final class Sentences {
             case Cause.Waits c -> WaitSentences.of(c.reason());
             case Cause.WayOut c -> WaitSentences.of(c.exit());
             case Cause.Converted c -> c.text();
-            case Cause.Refused c -> Refusal.sentence(c.kind(), c.facts().stream().map(Sentences::of).toList());
+            case Cause.Refused c -> HowTo.refusal(c.kind(), c.facts().stream().map(Sentences::of).toList());
             case Cause.Several c -> joined(c.causes(), Sentences::of, "; ");
             case Cause.Pauses c -> joined(c.causes(), Sentences::of, "; paused before: ");
             case Cause.BecauseOf c -> "because of " + c.version() + ": " + of(c.cause());

@@ -51,6 +51,19 @@ class RecoveredUsersTest extends UsersStory {
     }
 
     @Test
+    void the_report_says_how_many_users_the_canary_had_when_a_person_took_it_back() {
+        users.regulars = 300;
+        policy(QUARTER, BRISK, ERRORS);
+        rollsOutFor(3);
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(V2), Optional.empty(), List.of(), "harm"));
+        recovers();
+
+        assertThat(world.events(Event.RegionRecovery.class).getLast().canaryUsers())
+                .hasValueSatisfying(counted -> assertThat(counted).isBetween(40L, 110L));
+    }
+
+    @Test
     void regular_users_count_once_as_they_did_during_the_rollout() {
         users.regulars = 300;
         policy(QUARTER, BRISK, ERRORS);

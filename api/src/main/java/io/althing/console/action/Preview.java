@@ -48,6 +48,33 @@ public record Preview(RegistryState state, Actor reader) {
         return ending(rollout, new Command.ApproveRollout(rollout.id(), Command.ApprovalMeaning.REJECT, REASON));
     }
 
+    /**
+     * What an abort would leave regions with that a person should know of: no version, the aborted one, or a quarantined one.
+     *
+     * @return REGION= or REGION=VERSION for each, separated by spaces
+     */
+    public String abortLosses(Rollout rollout) {
+        if (rollout.state().failed() || rollout.state().ended()
+                || !(outcome(new Command.AbortRollout(rollout.id(), REASON),
+                        Optional.of(rollout.revision())) instanceof Outcome.Accepted accepted)) {
+            return "";
+        }
+        return Stream.concat(keeping(rollout, accepted).map(region -> region + "=" + rollout.version()),
+                targets(accepted).filter(target -> target.stable().isEmpty() || quarantine(target).isPresent())
+                        .map(target -> target.region() + "=" + target.stable().map(VersionId::value).orElse("")))
+                .collect(Collectors.joining(" "));
+    }
+
+    private Stream<String> keeping(Rollout rollout, Outcome.Accepted accepted) {
+        return keeping(new VersionRef(rollout.model(), rollout.version()), rollout.scope(), accepted)
+                .filter(_ -> rollout.state() != Rollout.State.AWAITING_APPROVAL);
+    }
+
+    private Optional<String> quarantine(Event.TargetChanged target) {
+        return target.stable().flatMap(version -> state.get(Table.VERSIONS, Table.key(target.model(), version)))
+                .flatMap(row -> Segments.quarantine(state, row));
+    }
+
     /** Why the reader's approval would be refused; empty if it would not. */
     public String refusedApproval(Rollout rollout) {
         return outcome(new Command.ApproveRollout(rollout.id(), Command.ApprovalMeaning.APPROVE, REASON),
@@ -60,8 +87,7 @@ public record Preview(RegistryState state, Actor reader) {
         if (!(outcome(command, Optional.of(rollout.revision())) instanceof Outcome.Accepted accepted)) {
             return "";
         }
-        Stream<String> kept = keeping(new VersionRef(rollout.model(), rollout.version()), rollout.scope(), accepted)
-                .filter(region -> rollout.state() != Rollout.State.AWAITING_APPROVAL)
+        Stream<String> kept = keeping(rollout, accepted)
                 .map(region -> region + " will keep " + rollout.version() + ".");
         return Stream
                 .of(targets(accepted).map(target -> target.region() + serves(target)), kept,
@@ -104,10 +130,6 @@ public record Preview(RegistryState state, Actor reader) {
         return unmoved.filter(why -> !named && why.stop().isEmpty())
                 .map(why -> Effect.refused(why.facts() + buttons(model, why.unquarantined()), unmoved))
                 .orElseGet(() -> Effect.refused(refusal.detail()
-                        + unmoved.flatMap(Rejection.Unmoved::stop).map(regions -> regions.isEmpty()
-                                ? ". To serve nothing, you can also press \"Stop serving\" on the model's page"
-                                : ". To serve nothing, you can also press the stop for that region on the model's page")
-                                .orElse("")
                         + (named ? "" : canaries(model)), unmoved.filter(why -> why.stop().isPresent())));
     }
 
@@ -353,8 +375,7 @@ public record Preview(RegistryState state, Actor reader) {
 
     private String serves(Event.TargetChanged target) {
         return target.stable().map(version -> " will serve " + target.model() + " " + version
-                + state.get(Table.VERSIONS, Table.key(target.model(), version))
-                        .flatMap(row -> Segments.quarantine(state, row)).map(why -> " (quarantined: " + why + ")")
+                + quarantine(target).map(why -> " (quarantined: " + why + ")")
                         .orElse("")
                 + target.canary().map(canary -> ", with " + canary.version() + " as the canary.")
                         .orElse(" to everybody."))

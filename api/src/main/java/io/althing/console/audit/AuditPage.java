@@ -8,6 +8,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Search;
 import io.althing.console.layout.StoryLine;
+import io.althing.console.layout.Total;
 import io.althing.history.JoinedSearch;
 import io.althing.history.Names;
 import io.althing.registry.Table;
@@ -31,9 +32,10 @@ import java.util.stream.Stream;
  *
  * @param next the address of the next page
  * @param former the other names whose entries it includes
+ * @param total known only without conditions
  */
 public record AuditPage(PageLayout layout, Search search, List<StoryLine> entries, Optional<String> next,
-        List<Names.Former> former) {
+        List<Names.Former> former, Optional<Total> total) {
     /** What one can search by, beside the time. */
     private static final List<String> NAMED = List.of("model", "version", "region", "rollout", "actor", "action",
             "event");

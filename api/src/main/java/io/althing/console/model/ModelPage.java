@@ -2,7 +2,6 @@ package io.althing.console.model;
 
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
-import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.console.action.Preview;
 import io.althing.console.action.RegionButton;
@@ -213,18 +212,6 @@ public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<Reg
             return Optional.of("files");
         }
         return Optional.of("signature").filter(_ -> version.lacksSignature());
-    }
-
-    /** The entry with the stages that the version reached under a former name, unless it has reached any under its present one. */
-    public static VersionEntry followed(RegistryState state, VersionEntry entry, Names names) {
-        ModelVersion version = entry.version();
-        return names.former(version).stream().filter(_ -> entry.stages().regions().isEmpty())
-                .map(name -> new VersionEntries(state)
-                        .of(version.named(name.model(), name.version().orElseThrow(), version.revision())).stages())
-                .filter(stages -> !stages.regions().isEmpty()).findFirst()
-                .map(stages -> new VersionEntry(version, entry.details(), stages, entry.hasDependents(),
-                        entry.quarantine()))
-                .orElse(entry);
     }
 
     /** Whether the regions still fetch the files of a new version. */

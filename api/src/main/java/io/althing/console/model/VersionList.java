@@ -9,16 +9,21 @@ import io.althing.catalog.VersionEntry;
 import io.althing.catalog.VersionSearch;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Search;
+import io.althing.console.layout.Total;
+import io.althing.history.Names;
+import io.althing.history.RenamedVersions;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.registry.Dependency;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +31,10 @@ import java.util.stream.Stream;
  *
  * @param next the address of the next page
  * @param fault what is wrong with the search; empty if nothing is
+ * @param total empty if this page has all
  */
 public record VersionList(PageLayout layout, Search search, List<VersionEntry> versions, Optional<String> next,
-        String fault) {
+        String fault, Optional<Total> total) {
     public static final String PATH = "/console/versions";
     private static final List<String> LINEAGE = List.of("parent", "base", "run", "dataset", "code", "features",
             "component");
@@ -41,17 +47,23 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
         versions = List.copyOf(versions);
     }
 
-    public static VersionList of(RegistryState state, Search search, PageLayout layout) {
+    public static VersionList of(RegistryState state, Search search, PageLayout layout,
+            Function<ModelName, Names> names) {
         try {
             VersionSearch query = query(search);
             query.model().filter(model -> state.get(Table.MODELS, model.value()).isEmpty()).ifPresent(model -> {
                 throw Problems.missing("model '" + search.text("model") + "'; give its whole name, or none")
                         .asException();
             });
-            Found<VersionEntry> found = query.page(state, search.position(query.order()), PAGE);
-            return new VersionList(layout, search, found.items(), found.next().map(search::next), "");
+            Found<VersionEntry> found = RenamedVersions.page(state, query, names, search.position(query.order()), PAGE);
+            return new VersionList(layout, search, found.items(), found.next().map(search::next), "",
+                    found.next().or(search::from).map(_ -> Set.of("model", "sort").containsAll(search.wanted().keySet())
+                            ? Total.of(TableScan.keys(state, Table.VERSIONS,
+                                    query.model().map(model -> model + "/").orElse(""), Optional.empty()))
+                            : Total.found(most -> RenamedVersions.page(state, query, names, Optional.empty(), most))));
         } catch (ProblemException wrong) {
-            return new VersionList(layout, search, List.of(), Optional.empty(), wrong.problem().detail());
+            return new VersionList(layout, search, List.of(), Optional.empty(), wrong.problem().detail(),
+                    Optional.empty());
         }
     }
 

@@ -17,6 +17,7 @@ import io.althing.console.rollout.RolloutList;
 import io.althing.history.Happened;
 import io.althing.history.JoinedSearch;
 import io.althing.history.Names;
+import io.althing.history.RenamedVersions;
 import io.althing.page.FieldChange;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -227,7 +228,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .limit(ROLLOUTS).map(found -> found.event().rollout()).toList();
         Optional<StoryLine.Link> namesake = new Renames(log).namesake(parent.model(), version.version(), former);
         return store.read(new Consistency.Local(),
-                state -> new Column(ModelPage.followed(state, column.entry(), names),
+                state -> new Column(new RenamedVersions(state, names).entry(column.version()),
                         Relative.madeOf(state, version, names), Relative.madeFrom(state, version, newest, more, names),
                         registered,
                         former.stream().map(name -> new VersionRef(name.model(), name.version().orElseThrow()))

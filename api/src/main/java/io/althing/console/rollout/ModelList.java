@@ -7,6 +7,7 @@ import io.althing.catalog.ModelSearch;
 import io.althing.catalog.Order;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Search;
+import io.althing.console.layout.Total;
 import io.althing.http.ProblemException;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.RegistryState;
@@ -14,12 +15,14 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RowSummary;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.values.Hint;
 import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,9 +34,10 @@ import java.util.stream.Stream;
  * @param regions the choices of the filter
  * @param next the address of the next page
  * @param fault what is wrong with the search; empty if nothing is
+ * @param total empty if this page has all
  */
 public record ModelList(PageLayout layout, Search search, List<String> regions, List<Line> lines,
-        Optional<String> next, String fault) {
+        Optional<String> next, String fault, Optional<Total> total) {
     public static final List<String> FIELDS = List.of("q", "owner", "region", "tag", "since", "until", "sort");
     private static final int PAGE = 50;
 
@@ -62,25 +66,29 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
 
     public static ModelList of(RegistryState state, Search search, PageLayout layout) {
         try {
-            Found<ModelEntry> found = find(state, search);
+            Found<ModelEntry> found = find(state, search, search.from(), PAGE);
             return new ModelList(layout, search, regions(state),
                     found.items().stream().map(entry -> line(state, entry)).toList(),
-                    found.next().map(search::next), "");
+                    found.next().map(search::next), "",
+                    found.next().or(search::from).map(_ -> Set.of("sort").containsAll(search.wanted().keySet())
+                            ? Total.of(TableScan.keys(state, Table.MODELS, "", Optional.empty()))
+                            : Total.found(most -> find(state, search, Optional.empty(), most))));
         } catch (ProblemException wrong) {
-            return new ModelList(layout, search, regions(state), List.of(), Optional.empty(), wrong.problem().detail());
+            return new ModelList(layout, search, regions(state), List.of(), Optional.empty(), wrong.problem().detail(),
+                    Optional.empty());
         }
     }
 
     /** An address without an order may also begin after a model's name. */
-    private static Found<ModelEntry> find(RegistryState state, Search search) {
+    private static Found<ModelEntry> find(RegistryState state, Search search, Optional<String> start, int size) {
         Order order = search.get("sort", Order::ofModels).orElse(Order.of("name"));
-        Optional<String> name = search.from().filter(from -> search.get("sort").isEmpty() && !order.gave(from));
+        Optional<String> name = start.filter(from -> search.get("sort").isEmpty() && !order.gave(from));
         var fitting = new SomeModels(state, ModelSearch.hint(search.text("q") + " " + search.text("owner")),
                 search.get("region").map(region -> servedIn(state, region)),
                 model -> model.name().value().compareTo(name.orElse("")) > 0 && fits(state, model, search));
         return new ModelSearch(Optional.empty(), Optional.empty(), search.several("tag", Condition::onTag),
                 search.days(), order)
-                .page(fitting, name.isPresent() ? Optional.empty() : search.position(order), PAGE);
+                .page(fitting, name.isPresent() || start.isEmpty() ? Optional.empty() : search.position(order), size);
     }
 
     private static NavigableSet<String> servedIn(RegistryState state, String region) {
@@ -161,7 +169,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
                         .map(line -> new Line(line.entry(), line.served(), line.latest().map(requests::after),
                                 line.quarantined()))
                         .toList(),
-                next, fault);
+                next, fault, total);
     }
 
     public static List<String> regions(RegistryState state) {

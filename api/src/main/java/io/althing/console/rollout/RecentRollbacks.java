@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The newest rollbacks, for the overview. A report is kept until its rollout or its model's targets change. Any thread; blocks. */
+/** The newest rollbacks, for the overview. A report is kept until its rollout, a part of that or its model's targets change. Any thread; blocks. */
 public final class RecentRollbacks {
     private static final Duration RECENT = Duration.ofDays(7);
     private static final int MOST = 3;
@@ -40,7 +40,7 @@ public final class RecentRollbacks {
     private final PastRollouts past;
     private final Map<RolloutId, Known> known = new ConcurrentHashMap<>();
 
-    private record Basis(Rollout rollout, List<ServingTarget> targets) {}
+    private record Basis(Rollout rollout, List<RegionRollout> parts, List<ServingTarget> targets) {}
 
     private record Known(Basis basis, Optional<RollbackReport> report) {}
 
@@ -79,7 +79,9 @@ public final class RecentRollbacks {
 
     private Optional<RollbackReport> report(RolloutId id) {
         Basis basis = read(state -> state.get(Table.ROLLOUTS, id.value())
-                .map(rollout -> new Basis(rollout, state.all(Table.TARGETS, rollout.model() + "/")))).orElseThrow();
+                .map(rollout -> new Basis(rollout, Rollouts.parts(state, rollout),
+                        state.all(Table.TARGETS, rollout.model() + "/"))))
+                .orElseThrow();
         Known last = known.get(id);
         if (last != null && last.basis().equals(basis) && last.report().stream().allMatch(RollbackReport::over)) {
             return last.report();

@@ -8,6 +8,7 @@ import io.althing.catalog.Period;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Search;
+import io.althing.console.layout.Total;
 import io.althing.history.Names;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
@@ -19,6 +20,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.Vote;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.command.Event;
@@ -48,9 +50,11 @@ import java.util.stream.Stream;
  * @param unread why older rollouts cannot be listed; empty if they can
  * @param withFormer the address of the same search with the rollouts of models that had the name before, if it has left any out
  * @param names of the model that is searched for
+ * @param total known only without conditions
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
-        Optional<String> next, String fault, String unread, Optional<String> withFormer, Optional<Names> names) {
+        Optional<String> next, String fault, String unread, Optional<String> withFormer, Optional<Names> names,
+        Optional<Total> total) {
     public static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since",
             "until",
             "former");
@@ -108,12 +112,13 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     /** The form alone. */
     public static RolloutList of(RegistryState state, Search search, PageLayout layout) {
         return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "",
-                Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.of(search).filter(asked -> asked.wanted().isEmpty())
+                        .map(_ -> Total.of(TableScan.keys(state, Table.ROLLOUTS, "", Optional.empty()))));
     }
 
     /** A copy whose search also knows the model and its versions by these names. */
     public RolloutList following(Optional<Names> known) {
-        return new RolloutList(layout, search, regions, rollouts, next, fault, unread, withFormer, known);
+        return new RolloutList(layout, search, regions, rollouts, next, fault, unread, withFormer, known, total);
     }
 
     /** A copy with the rollouts that the search leads to. Blocks. */
@@ -123,7 +128,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
             query = query();
         } catch (ProblemException wrong) {
             return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "",
-                    Optional.empty(), names);
+                    Optional.empty(), names, total);
         }
         RolloutList list = searched(query, log, store);
         // a page of the search fails as a whole, with the newer entries that it had found
@@ -169,7 +174,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         Stream<String> listed = found.stream().flatMap(line -> line.rollout().scope().stream()).map(Region::value);
         return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(),
                 found, start.map(search::next), "", why,
-                found.size() < all.size() ? Optional.of(search.with("former", "true")) : Optional.empty(), names);
+                found.size() < all.size() ? Optional.of(search.with("former", "true")) : Optional.empty(), names,
+                total);
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {

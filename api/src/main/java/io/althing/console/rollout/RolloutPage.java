@@ -44,14 +44,15 @@ import java.util.stream.Stream;
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
- * @param onAbort what an abort by the reader would change
+ * @param onAbort what an abort by the reader would change, and {@code abortLosses} as {@link Preview#abortLosses} has them
  * @param refusal why the reader's approval would be refused
  * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
  * @param fate what became of its version, if that no longer has the name
  */
 public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable, boolean quarantined,
-        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
+        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String abortLosses,
+        String onReject,
         String refusal, String onStart, String onResume,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
@@ -280,7 +281,7 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
                 approvable, !quarantine(state, rollout).isEmpty(),
                 awaits ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), InconclusiveDecisions.waivable(state, rollout, now.time()),
-                preview.abort(rollout), preview.reject(rollout),
+                preview.abort(rollout), preview.abortLosses(rollout), preview.reject(rollout),
                 approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
                 unserved(state, rollout) + atOnce(state, rollout) + preview.nextRollout(rollout.model(),
                         state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
@@ -330,7 +331,7 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
             Optional<RollbackReport> report, Optional<StoryLine.Link> renamed) {
         return new RolloutPage(layout, recall, exits, reach, journey, approvable, quarantined, approvers, promotion,
                 waivable,
-                onAbort,
+                onAbort, abortLosses,
                 onReject, refusal, onStart, onResume, live,
                 votes, difference, replaced, traffic, happened, report, renamed);
     }

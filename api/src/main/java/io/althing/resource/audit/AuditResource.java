@@ -5,10 +5,14 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
+import io.althing.history.History;
+import io.althing.history.JoinedSearch;
+import io.althing.history.Names;
 import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.values.ModelName;
 import io.althing.search.AuditSearch;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -25,9 +29,11 @@ public final class AuditResource implements Resource {
     private static final int MOST = 1000;
 
     private final AuditSearch search;
+    private final History history;
 
-    public AuditResource(AuditSearch search) {
+    public AuditResource(AuditSearch search, History history) {
         this.search = search;
+        this.history = history;
     }
 
     @Override
@@ -37,7 +43,15 @@ public final class AuditResource implements Resource {
 
     private Future<Answer> list(Call call) {
         AuditSearch.Query query = query(call);
-        return call.read(state -> true).compose(read -> call.search(() -> call.answer(read, body(search.find(query)))));
+        return call.read(state -> true).compose(read -> call
+                .search(() -> call.answer(read, body(JoinedSearch.following(search, former(query)).find(query)))));
+    }
+
+    private List<Names.Former> former(AuditSearch.Query query) {
+        Map<EntryField, String> fields = query.filter().fields();
+        return Optional.ofNullable(fields.get(EntryField.MODEL)).map(ModelName::of)
+                .map(model -> history.former(model, Optional.ofNullable(fields.get(EntryField.VERSION))))
+                .orElse(List.of());
     }
 
     private static AuditSearch.Query query(Call call) {

@@ -8,6 +8,8 @@ import io.althing.catalog.Order;
 import io.althing.catalog.Period;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionSearch;
+import io.althing.history.History;
+import io.althing.history.RenamedVersions;
 import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.Problems;
@@ -25,13 +27,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Searches of models and versions. */
-final class CatalogSearches implements Resource {
+/** Searches of models and versions, and the list of a model's versions. */
+public final class CatalogSearches implements Resource {
+    private final History history;
+
+    public CatalogSearches(History history) {
+        this.history = history;
+    }
+
     @Override
     public void bind(Routes routes) {
+        routes.operation("listVersions", this::all);
         routes.operation("searchModels", CatalogSearches::models);
-        routes.operation("searchVersions", CatalogSearches::versions);
-        routes.operation("listChildren", CatalogSearches::children);
+        routes.operation("searchVersions", this::versions);
+        routes.operation("listChildren", this::children);
+    }
+
+    private Future<Answer> all(Call call) {
+        ModelName model = call.path("model", ModelName::new);
+        return Pages.completed(call, Table.VERSIONS, model + "/",
+                state -> new RenamedVersions(state, history.names(state, model))::entry, Entries::version);
     }
 
     private static Future<Answer> models(Call call) {
@@ -42,7 +57,7 @@ final class CatalogSearches implements Resource {
                 page -> Pages.items(page, call.wire(), Entries::model));
     }
 
-    private static Future<Answer> versions(Call call) {
+    private Future<Answer> versions(Call call) {
         return answer(call, new VersionSearch(call.query("model", ModelName::new), call.query("name"),
                 several(call, "tag", Condition::onTag), Set.copyOf(several(call, "stage", Stage::of)),
                 several(call, "metric", Condition::onMetric), several(call, "parameter", Condition::onParameter),
@@ -53,15 +68,17 @@ final class CatalogSearches implements Resource {
                 created(call), call.query("sort", Order::of).orElse(Order.NEWEST_FIRST)));
     }
 
-    private static Future<Answer> children(Call call) {
+    private Future<Answer> children(Call call) {
         String key = Table.key(call.path("model", ModelName::new), call.path("version", VersionId::new));
         return call.read(state -> state.get(Table.VERSIONS, key)).compose(read -> answer(call, VersionSearch
                 .childrenOf(read.value().orElseThrow(() -> Problems.notFound("version", key).asException()))));
     }
 
-    private static Future<Answer> answer(Call call, VersionSearch search) {
+    private Future<Answer> answer(Call call, VersionSearch search) {
         Pages.Wanted wanted = Pages.Wanted.of(call, search.order()::gave);
-        return call.list(state -> page(search.page(state, wanted.after(), wanted.size())),
+        return call.list(
+                state -> page(RenamedVersions.page(state, search, model -> history.names(state, model), wanted.after(),
+                        wanted.size())),
                 page -> Pages.items(page, call.wire(), Entries::version));
     }
 

@@ -50,7 +50,6 @@ public final class ModelResource implements Resource {
         routes.operation("rollbackModel", call -> takeBack(call, Command.RollbackModel.class));
         routes.operation("stopServing", call -> takeBack(call, Command.StopServing.class));
         new CatalogEdits().bind(routes);
-        new CatalogSearches().bind(routes);
     }
 
     private Future<Answer> create(Call call) {

@@ -1,7 +1,6 @@
 package io.althing.resource.catalog;
 
 import io.althing.audit.json.Json;
-import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.http.Answer;
 import io.althing.http.Call;
@@ -10,7 +9,6 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.artifact.Artifact;
 import io.althing.registry.artifact.IoSchema;
@@ -19,7 +17,6 @@ import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
-import io.althing.resource.paging.Pages;
 import io.althing.resource.paging.Row;
 import io.vertx.core.Future;
 import java.util.List;
@@ -58,9 +55,6 @@ public final class VersionResource implements Resource {
 
     @Override
     public void bind(Routes routes) {
-        routes.operation("listVersions",
-                call -> Pages.completed(call, Table.VERSIONS, call.path("model", ModelName::new) + "/",
-                        state -> new VersionEntries(state)::of, Entries::version));
         routes.operation("registerVersion", this::register);
         routes.operation("getVersion",
                 call -> Entries.row(call.path("model", ModelName::new), call.path("version", VersionId::new))

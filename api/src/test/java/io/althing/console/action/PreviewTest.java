@@ -13,6 +13,7 @@ import io.althing.history.Difference;
 import io.althing.history.RolloutRows;
 import io.althing.page.Page;
 import io.althing.registry.Dependency;
+import io.althing.registry.HowTo;
 import io.althing.registry.Lineage;
 import io.althing.registry.Papers;
 import io.althing.registry.Rollout;
@@ -49,6 +50,7 @@ class PreviewTest {
         RolloutPage page = RolloutPage.of(town.state(), town.requests(Town.V1), FRAME).orElseThrow();
         assertThat(page.journey().parts()).allSatisfy(part -> assertThat(part.steps()).hasSizeGreaterThan(1));
         assertThat(page.onAbort()).doesNotContain("will keep");
+        assertThat(page.abortLosses()).isEmpty();
     }
 
     @Test
@@ -132,6 +134,7 @@ class PreviewTest {
         plain.confirmAll();
         plain.advance(id, Town.AP);
         plain.does(Town.OPERATOR, plain.rollback(Optional.of(Town.V1)));
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().abortLosses()).contains("us-east=v2");
         assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().onAbort()).contains("us-east will keep v2",
                 "ap-south will serve digits v1 (quarantined:");
     }
@@ -362,8 +365,8 @@ class PreviewTest {
                 new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
         town.advance(town.rollout(Town.V2), Town.AP);
         town.confirmAll();
-        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("Stop serving",
-                "canary v2, press \"Roll back\" beside");
+        assertThat(HowTo.withButtons(() -> RollbackButtons.of(town.state(), DIGITS, FRAME).words()))
+                .contains("Stop serving", "canary v2, press \"Roll back\" beside").doesNotContain("althing");
     }
 
     @Test

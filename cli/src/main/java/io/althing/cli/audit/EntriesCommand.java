@@ -80,7 +80,7 @@ final class EntriesCommand implements Callable<Integer> {
         cluster.out().flush();
         Stream.ofNullable(filter.filter().fields().get(EntryField.MODEL))
                 .flatMap(model -> FormerNames.lines(FormerNames.of(client, ModelName.of(model))).stream())
-                .forEach(line -> cluster.progress(line + "; its entries until then have that name"));
+                .forEach(line -> cluster.progress(line + "; the entries under that name are included"));
         if (next.isPresent()) {
             cluster.progress("stopped at the limit of " + limit + "; there may be more entries: raise --limit");
         }

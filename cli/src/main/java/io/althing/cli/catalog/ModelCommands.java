@@ -111,7 +111,7 @@ public final class ModelCommands {
         return cluster.print(CatalogChanges.of(cluster, model).untag(keys), ModelStatus.class, CatalogViews::model);
     }
 
-    @Command(description = "Rename a model that no region serves, with its versions, aliases and tags. Its rollouts stay under the former name. If it had any, this takes an admin.")
+    @Command(description = "Rename a model that no region serves, with its versions, aliases and tags. If it had a rollout, this takes an admin.")
     int rename(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "NEW_NAME") ModelName to) {
         return cluster.print(CatalogChanges.of(cluster, model).rename(to.value()),

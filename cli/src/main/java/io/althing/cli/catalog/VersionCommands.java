@@ -324,11 +324,13 @@ public final class VersionCommands {
             @Parameters(paramLabel = "VERSION") VersionId version) {
         ApiClient client = cluster.reader();
         String path = "/v1/models/" + model + "/versions/" + version;
-        Decoded<VersionStatus> found = client.need(ApiRequest.get(path)).decoded(VersionStatus.class);
-        var whole = (ObjectNode) found.json();
-        ModelVersion row = found.value().row();
+        Decoded<VersionStatus> stored = client.need(ApiRequest.get(path)).decoded(VersionStatus.class);
+        ModelVersion row = stored.value().row();
         Names names = FormerNames.of(client, model);
-        children(client, row, names).map(VersionId::value).forEach(whole.putArray("children")::add);
+        Decoded<VersionStatus> found = names.former(row).isEmpty() ? stored : listed(client, row).orElse(stored);
+        var whole = (ObjectNode) found.json();
+        Answers.items(VersionRef.class, Listing.first(client, path + "/children", Integer.MAX_VALUE, false)).stream()
+                .map(child -> child.version().value()).forEach(whole.putArray("children")::add);
         if (found.value().hasDependents().isPresent()) {
             Answers.items(VersionRef.class, Listing.all(client, SEARCH + "?model=" + model + "&base=" + version, false))
                     .forEach(micro -> whole.withArrayProperty("microVersions").add(micro.version().value()));
@@ -341,18 +343,11 @@ public final class VersionCommands {
                 Answers.read(CatalogViews.Offspring.class, whole), parent(client, row, names), out));
     }
 
-    /** Lineage has the name that a parent had at the time. */
-    private static Stream<VersionId> children(ApiClient client, ModelVersion parent, Names names) {
-        if (names.renames().isEmpty()) {
-            return Answers.items(VersionRef.class, Listing.first(client,
-                    "/v1/models/" + parent.model() + "/versions/" + parent.version() + "/children", Integer.MAX_VALUE,
-                    false)).stream()
-                    .map(VersionRef::version);
-        }
-        return names.all(parent).stream()
-                .flatMap(name -> Answers.items(VersionStatus.class,
-                        Listing.all(client, SEARCH + "?model=" + parent.model() + "&parent=" + name, false)).stream())
-                .map(VersionStatus::row).filter(child -> names.isParent(parent, child)).map(ModelVersion::version);
+    /** Only lists and searches have the stages that a version reached under a former name. */
+    private static Optional<Decoded<VersionStatus>> listed(ApiClient client, ModelVersion row) {
+        return Answers.items(Listing.all(client, SEARCH + "?model=" + row.model() + "&name=" + row.version()))
+                .map(item -> new Decoded<>(Answers.read(VersionStatus.class, item), item))
+                .filter(item -> item.value().row().version().equals(row.version())).findFirst();
     }
 
     private static Optional<String> parent(ApiClient client, ModelVersion child, Names names) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.answer.AgentPage;
 import io.althing.answer.RolloutStatus;
+import io.althing.answer.VersionStatus;
 import io.althing.cli.catalog.QuarantineWarning;
 import io.althing.cli.catalog.RollbackNews;
 import io.althing.cli.catalog.Withdrawal;
@@ -25,6 +26,7 @@ import io.althing.history.SuccessRate;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
+import io.althing.registry.VersionRef;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
@@ -35,7 +37,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -246,7 +251,25 @@ public final class RolloutCommands {
                 rows.stream().anyMatch(row -> row.state() == Rollout.State.RUNNING)
                         ? FreezeCommand.active(client)
                         : List.of(),
-                out));
+                rolledBackSince(client, model, rows), out));
+    }
+
+    /** The registry goes on calling such a rollout succeeded. None if the node does not say. */
+    private static Predicate<Rollout> rolledBackSince(ApiClient client, Optional<ModelName> model, List<Rollout> rows) {
+        Predicate<Rollout> succeeded = row -> row.state() == State.SUCCEEDED || row.state() == State.SUCCEEDED_PARTLY;
+        if (rows.stream().noneMatch(succeeded)) {
+            return succeeded;
+        }
+        try {
+            Set<VersionRef> gone = Answers.items(VersionStatus.class, Listing.all(client,
+                    "/v1/search/versions?stage=rolled-back" + model.map(name -> "&model=" + name).orElse(""), false))
+                    .stream().filter(version -> version.quarantine().isPresent())
+                    .map(version -> new VersionRef(version.row().model(), version.row().version()))
+                    .collect(Collectors.toSet());
+            return succeeded.and(row -> gone.contains(new VersionRef(row.model(), row.version())));
+        } catch (UserError _) {
+            return _ -> false;
+        }
     }
 
     @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. With -o json it prints one object a line: the rollout, its events, and the rollout at its end. It outlasts a lost node or quorum.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {

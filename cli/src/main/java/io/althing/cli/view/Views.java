@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** How the registry's resources look to a person. */
@@ -75,12 +76,16 @@ public final class Views {
     }
 
     /** @param freezes those that have not ended */
-    public static void rollouts(List<Rollout> rollouts, List<Freeze> freezes, PrintWriter out) {
+    /** @param rolledBack whether the version of a rollout that succeeded has been rolled back since */
+    public static void rollouts(List<Rollout> rollouts, List<Freeze> freezes, Predicate<Rollout> rolledBack,
+            PrintWriter out) {
         TextTable table = new TextTable("ROLLOUT", "MODEL", "VERSION", "KIND", "STATE", "POLICY SET", "REQUESTED BY",
                 "WHY");
         rollouts.forEach(
-                r -> table.row(r.id(), r.model(), r.version(), word(r.kind()), state(r, freezes), r.policySet(),
-                        People.of(r.requestedBy(), r.requesters()), r.why()));
+                r -> table.row(r.id(), r.model(), r.version(), word(r.kind()),
+                        rolledBack.test(r) ? word(State.ROLLED_BACK) : state(r, freezes), r.policySet(),
+                        People.of(r.requestedBy(), r.requesters()),
+                        (rolledBack.test(r) ? "after it had succeeded: " : "") + r.why()));
         table.print(out, "no rollouts; `althing rollout start MODEL VERSION` requests one");
     }
 

@@ -22,6 +22,7 @@ import io.althing.registry.region.Genesis;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.region.LocalRollback;
 import io.althing.registry.values.Actor;
+import io.althing.registry.values.AddedLater;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.GitCommit;
@@ -397,10 +398,18 @@ public sealed interface Command {
     record CastVote(RollbackVoteId rollbackVote, Region region, Vote.Choice choice, RegionEvidence evidence,
             String basis, Signature signature) implements Command, OfRegion {}
 
-    /** A region says what became of its users after it went back. */
+    /**
+     * A region says what became of its users after it went back.
+     *
+     * @param canaryUsers how many users its analysis had counted for the canary; empty if none
+     */
     @CommandRule(by = By.REGION, effect = Effect.SAFE)
-    record ReportRecovery(RolloutId rollout, Region region, boolean recovered, String basis,
-            Signature signature) implements Command, OfRegion {}
+    record ReportRecovery(RolloutId rollout, Region region, boolean recovered, String basis, Signature signature,
+            @AddedLater Optional<Long> canaryUsers) implements Command, OfRegion {
+        public ReportRecovery(RolloutId rollout, Region region, boolean recovered, String basis, Signature signature) {
+            this(rollout, region, recovered, basis, signature, Optional.empty());
+        }
+    }
 
     /** A person asks the regions to vote on a rollback, each by its own checks. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)

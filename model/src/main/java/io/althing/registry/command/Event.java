@@ -318,7 +318,12 @@ public sealed interface Event {
 
     /** @param signature by the region's key; empty if the registry itself ended the watch */
     record RegionRecovery(RolloutId rollout, Region region, boolean recovered, @Told("basis") Cause cause,
-            Optional<Signature> signature) implements Caused {}
+            Optional<Signature> signature, @AddedLater Optional<Long> canaryUsers) implements Caused {
+        public RegionRecovery(RolloutId rollout, Region region, boolean recovered, Cause cause,
+                Optional<Signature> signature) {
+            this(rollout, region, recovered, cause, signature, Optional.empty());
+        }
+    }
 
     record TargetChanged(ModelName model, Region region, Optional<VersionId> stable,
             Optional<CanaryShare> canary, @Told Cause cause) implements Caused {}

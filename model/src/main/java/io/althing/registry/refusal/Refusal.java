@@ -35,8 +35,13 @@ public sealed interface Refusal permits RequestRefusal, CatalogRefusal, PolicyRe
 
     /** The words for a refusal. A remembered one may be of a kind that this build no longer has. */
     static String sentence(String name, List<String> facts) {
+        return sentence(name, facts, Refusal::wording);
+    }
+
+    /** The same in another wording. */
+    static String sentence(String name, List<String> facts, Function<Refusal, String> wording) {
         Refusal kind = all().get(name);
-        return kind == null ? name + " " + facts : PLACE.matcher(kind.wording()).replaceAll(place -> {
+        return kind == null ? name + " " + facts : PLACE.matcher(wording.apply(kind)).replaceAll(place -> {
             int index = Integer.parseInt(place.group(1));
             return Matcher.quoteReplacement(index < facts.size() ? facts.get(index) : place.group());
         });

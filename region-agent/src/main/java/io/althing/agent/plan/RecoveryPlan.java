@@ -45,10 +45,10 @@ final class RecoveryPlan {
             return List.of();
         }
         if (recovery.idle() && now.team().leads() && !othersFirst && !lostUsers(now, part)) {
-            return tell(now, part,
+            return tell(now, part, recovery,
                     new Recovery.RecoveryResult(true, "no request was counted during the rollout or since"));
         }
-        return recovery.result(part.policy()).map(result -> tell(now, part, result)).orElseGet(List::of);
+        return recovery.result(part.policy()).map(result -> tell(now, part, recovery, result)).orElseGet(List::of);
     }
 
     /** Whether an agent that may have had users fell silent between the request and the rollback. Later reports tell nothing of users. */
@@ -60,12 +60,14 @@ final class RecoveryPlan {
                         && !other.at().isBefore(part.rollout().requestedAt()));
     }
 
-    private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part,
+    private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part, Recovery recovery,
             Recovery.RecoveryResult result) {
+        Optional<Long> users = recovery.baseline().stream().map(counts -> counts.canary().n()).max(Long::compare)
+                .filter(most -> most > 0);
         return now.tell(
                 Ids.request("recovery", part.rollout().id(), now.view().region(), part.part().revision(),
-                        Ids.digest(result.recovered() + " " + result.basis())),
+                        Ids.digest(result.recovered() + " " + result.basis() + " " + users.orElse(0L))),
                 "recovery/" + part.rollout().id(), new Command.ReportRecovery(part.rollout().id(), now.view().region(),
-                        result.recovered(), result.basis(), Signature.UNSIGNED));
+                        result.recovered(), result.basis(), Signature.UNSIGNED, users));
     }
 }

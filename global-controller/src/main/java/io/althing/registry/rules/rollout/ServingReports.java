@@ -131,7 +131,8 @@ public final class ServingReports {
         return Place.signed(context, command.rollout(), command.region(), "report", place -> place.part().watching()
                 ? DecisionContext
                         .accept(new Event.RegionRecovery(command.rollout(), command.region(), command.recovered(),
-                                new Cause.Text(command.basis()), Optional.of(command.signature())))
+                                new Cause.Text(command.basis()), Optional.of(command.signature()),
+                                command.canaryUsers()))
                 : DecisionContext.notNow("not-watching", RegionRefusal.NOT_WATCHING, command.region()));
     }
 }
