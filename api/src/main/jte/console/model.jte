@@ -77,7 +77,7 @@
 <td class="number">@template.console.stages(entry = entry)</td>
 <td>@template.console.readiness(entry = entry)
 @template.console.versionButtons(page = page, entry = entry)</td>
-<td data-label="Serves in">@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
+<td data-label="Serves in">@for(String region : page.where(version.version()))<div class="where">${region}</div>@endfor</td>
 @for(String metric : metrics.names())<td class="number" data-label="${metric}" title="${version.metrics().get(metric)}">${MetricColumns.brief(version.metrics().getOrDefault(metric, "–"))}</td>@endfor
 <td class="note">@for(String words : page.origin(version))<div>${words}</div>@endfor
 @for(var data : version.lineage().dataset().stream().toList())<div><a href="/console/versions?dataset=${data.value()}">data ${data.value().substring(0, 12)}</a></div>@endfor

@@ -8,7 +8,7 @@
 @template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${page.journey().label()}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <div>@if(page.rollback().isPresent())<p class="lead rolled-back">${page.rollback().get().words()}.</p>
-<p class="note">Rollout ${Words.of(rollout.state())}: ${rollout.why()}</p>@else<p class="lead">${rollout.why()}</p>@endif</div>
+<p class="note">${rollout.state() == io.althing.registry.Rollout.State.SUCCEEDED ? "Before that, the rollout had" : "Rollout"} ${Words.of(rollout.state())}:  ${rollout.why()}</p>@else<p class="lead">${rollout.why()}</p>@endif</div>
 @template.console.warnings(layout = page.layout())
 <p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor

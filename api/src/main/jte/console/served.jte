@@ -23,6 +23,6 @@
 <td>@for(var proof : line.proofs())<div class="links"><a href="/console/audit/${proof.auditIndex()}">${proof.words()}</a> @template.console.proof(entry = proof.auditIndex())</div>@endfor</td></tr>
 @endfor
 </tbody></table></div>
-<p class="note">Save both files of a proof. To check them without a cluster: <code>althing audit verify --receipt FILE.tlog-proof --policy TRUST-POLICY</code></p>@endif
+<p class="note">Save both files of a proof. To check them without a cluster: <code>althing audit verify --receipt FILE.tlog-proof --policy TRUST-POLICY</code>. The trust policy is in the folder <code>trust</code> beside <code>endpoints.json</code>.</p>@endif
 @endif</section>
 `)

@@ -226,7 +226,7 @@ public final class ConsoleResource implements Resource {
             AgentReports reports = agents.reports();
             StoreStatus status = api.store().status();
             PageLayout layout = PageLayout.of("", "", api.region(), call.actor(), status).with(reports, List.of());
-            List<Need> needs = read(state -> model.map(name -> reports.needs(state, name)).orElseGet(
+            List<Need> needs = read(state -> model.map(name -> layout.needs(state, name)).orElseGet(
                     () -> Overview.of(state, status.leader(), layout, past).with(reports.ofLate(), List.of()).needs()));
             return call.answer(read,
                     Json.object(Map.of("items", Json.array(needs.stream().map(call.wire()::json).toList()))));

@@ -141,7 +141,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         List<Need> needs = new ArrayList<>();
         targets.stream().filter(target -> target.stable().isPresent() || !target.lingering().isEmpty())
                 .map(ServingTarget::region).distinct().sorted().filter(region -> Presence.present(state, region))
-                .forEach(region -> layout.agents().silence(region).ifPresent(needs::add));
+                .forEach(region -> layout.silence(region).ifPresent(needs::add));
         Alarm.open(state).stream().map(Need::of).forEach(needs::add);
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());

@@ -60,7 +60,8 @@ class RegionsInTroubleTest {
 
         assertThat(List.of(overview(silent), model(silent))).allSatisfy(page -> assertThat(page)
                 .containsSubsequence("Needs a person", "no agent of eu-west has reported since", "Start its agent"));
-        assertThat(model(silent)).contains("eu-west (no agent reports)");
+        assertThat(model(silent)).contains("eu-west (no agent reports)")
+                .containsPattern("(?s)>eu-west<((?!no alarm).)*no report");
         assertThat(overview(well) + model(well)).doesNotContain("Needs a person", "no agent");
     }
 
@@ -107,13 +108,14 @@ class RegionsInTroubleTest {
     }
 
     @Test
-    void a_region_without_a_quorum_links_to_the_other_consoles() {
+    void a_region_without_a_quorum_links_to_the_other_consoles_and_blames_none_of_their_agents() {
         PageLayout known = layout(Optional.empty());
         var cutOff = new PageLayout("", "", Town.AP, Town.OPERATOR, Optional.of(Duration.ofMinutes(1)), false,
                 List.of())
                 .with(known.agents(), known.consoles());
 
         assertThat(overview(cutOff)).containsSubsequence("console of another region", "https://us.example:7701/");
+        assertThat(overview(cutOff) + model(cutOff)).doesNotContain("no agent of eu-west");
     }
 
     @Test

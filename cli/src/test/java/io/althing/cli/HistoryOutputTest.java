@@ -73,13 +73,15 @@ class HistoryOutputTest extends AlthingSetUp {
     @Test
     void a_model_begins_with_what_needs_a_person_and_has_its_former_name() {
         renamed("model", "old", "m");
-        us.answer("GET /v1/models/m", 200, "{\"name\": \"m\"}").answer("GET /v1/models/m/serving", 200, NOTHING)
+        us.answer("GET /v1/models/m", 200, "{\"name\": \"m\"}").answer("GET /v1/models/m/serving", 200,
+                """
+                        {"items": [{"region": "eu-west", "stable": "v1", "index": 9, "actual": {"index": 7, "stable": "v2"}}]}""")
                 .answer("GET /v1/models/m/versions", 200, NOTHING).answer("GET /v1/needs?consistency=local&model=m",
                         200,
                         "{\"items\": [{\"words\": \"no agent of eu-west has reported\", \"link\": \"/\"}]}");
 
         assertThat(said("model show m")).startsWith("Needs a person:").contains("no agent of eu-west has reported",
-                "m was named old until 2026-02-01T00:00:00Z");
+                "m was named old until 2026-02-01T00:00:00Z", "not yet; users may still get v2");
     }
 
     @Test

@@ -160,7 +160,7 @@ public final class RegionAgent implements AutoCloseable {
         settled = done.isEmpty() && !lease.named() && retries.all().isEmpty() && executor.outbox().waiting().isEmpty()
                 && session.view().filter(view -> view.rollouts().isEmpty()).isPresent();
         note(now);
-        show(now, analyses.all().isEmpty() ? SHOW_AT_REST : SHOW);
+        show(now, analyses.all().isEmpty() && executor.installations().loading().isEmpty() ? SHOW_AT_REST : SHOW);
     }
 
     /** Keeps the status current enough for a reader: passes may follow each other much faster, and after the last comes no other. */

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -93,11 +94,11 @@ public record AgentReports(List<JsonNode> ofLate, Map<String, Instant> last, boo
     }
 
     /** What needs a person where the model is served: regions and agents that are silent, and alarms. */
-    public List<Need> needs(RegistryState state, ModelName model) {
+    List<Need> needs(RegistryState state, ModelName model, Function<Region, Optional<Need>> silence) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
         return Stream.of(
                 targets.stream().filter(target -> target.stable().isPresent() || !target.lingering().isEmpty())
-                        .flatMap(target -> silence(target.region()).stream()),
+                        .flatMap(target -> silence.apply(target.region()).stream()),
                 targets.stream().flatMap(target -> state.get(Table.AGENTS, target.region().value()).stream())
                         .flatMap(agents -> agents.advice().stream()).map(words -> new Need(words, "/console/cluster")),
                 state.all(Table.ALARMS, model + "/").stream().filter(Alarm::open).map(Need::of))

@@ -59,11 +59,21 @@ public record PageLayout(String title, String section, Region region, Actor acto
         return new PageLayout(title, section, region, actor, silent, whole, models, needs, reports, others);
     }
 
+    /** That no agent of the region reports. A node that is cut off hears no other region, and must not send their users away. */
+    public Optional<Need> silence(Region of) {
+        return agents.silence(of).filter(_ -> silent.isEmpty() || of.equals(region));
+    }
+
+    /** What needs a person where the model is served. */
+    public List<Need> needs(RegistryState state, ModelName model) {
+        return agents.needs(state, model, this::silence);
+    }
+
     /** A copy for a page about the model. */
     public PageLayout about(RegistryState state, ModelName name) {
         return new PageLayout(title, section, region, actor, silent, whole,
                 List.of(name, Segment.mainModel(state, name)),
-                agents.needs(state, name), agents, consoles);
+                needs(state, name), agents, consoles);
     }
 
     /** Whether the reader may change what all regions serve of the page's model. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * How a model stands in a region that serves it.
  *
  * @param serves what it is to serve
- * @param safeguards its probation, if one runs, and its lasting watch
+ * @param safeguards its probation, if one runs, and its lasting watch, if an agent keeps one
  * @param routers how its split stands; empty if no agent of the region reports
  */
 public record RegionState(Region region, String serves, List<String> safeguards, List<String> routers) {
@@ -37,7 +37,10 @@ public record RegionState(Region region, String serves, List<String> safeguards,
         List<String> splits = AgentReports.splits(agents.items(target.region(), "splits", target.model())).stream()
                 .map(AgentPage.Split::words).distinct().toList();
         return new RegionState(target.region(), CanaryWords.target(state, target),
-                Stream.concat(probation(state, target, agents).stream(), watch(state, target).stream()).toList(),
+                Stream.concat(probation(state, target, agents).stream(),
+                        watch(state, target).filter(_ -> target.actual().isPresent() && !agents.silent(target.region()))
+                                .stream())
+                        .toList(),
                 splits.isEmpty() && agents.items(target.region(), "serving", target.model()).findAny().isPresent()
                         ? List.of("the gateway")
                         : splits);

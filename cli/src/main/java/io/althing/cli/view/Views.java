@@ -75,8 +75,10 @@ public final class Views {
         targets.forEach(s -> s.unmet().orElse(List.of()).forEach(lack -> out.println("warning: " + lack)));
     }
 
-    /** @param freezes those that have not ended */
-    /** @param rolledBack whether the version of a rollout that succeeded has been rolled back since */
+    /**
+     * @param freezes those that have not ended
+     * @param rolledBack whether the version of a rollout that succeeded has been rolled back since
+     */
     public static void rollouts(List<Rollout> rollouts, List<Freeze> freezes, Predicate<Rollout> rolledBack,
             PrintWriter out) {
         TextTable table = new TextTable("ROLLOUT", "MODEL", "VERSION", "KIND", "STATE", "POLICY SET", "REQUESTED BY",
@@ -220,7 +222,11 @@ public final class Views {
         return target.fault()
                 .map(fault -> (target.stable().isPresent() ? "cannot" : stop) + " serve " + fault.version() + ": "
                         + fault.why())
-                .orElse(target.confirmed() ? "yes" : "not yet");
+                .orElse(target.confirmed()
+                        ? "yes"
+                        : "not yet" + (target.lingering().isEmpty()
+                                ? ""
+                                : "; users may still get " + join(target.lingering())));
     }
 
     /** The beginning of the commit's id, which suffices to find it. */
