@@ -5,4 +5,5 @@
 @param String many
 @param boolean whole
 @param Optional<Total> total = java.util.Optional.empty()
-<p class="note" id="count">@if(!whole && total.isPresent())${shown} of ${total.get().words()} ${many}@else${shown} ${shown == 1 ? one : many}@if(!whole) on this page@endif@endif</p>
+@param String counting = ""
+<p class="note" id="count">@if(!whole && total.isPresent())${shown} of ${total.get().words()} ${many}@else${shown} ${shown == 1 ? one : many}@if(!whole) on this page@if(!counting.isEmpty()). <a href="${counting}">Count all</a>@endif@endif@endif</p>

@@ -13,7 +13,7 @@
 @template.console.conditions(search = page.search(), found = !page.lines().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.lines().isEmpty())
-@template.console.count(shown = page.lines().size(), one = "model", many = "models", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total())
+@template.console.count(shown = page.lines().size(), one = "model", many = "models", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total(), counting = page.search().counting())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>
 @for(var line : page.lines())
 <tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a>@if(line.entry().title().isPresent())<div>${line.entry().title().get()}</div>@endif<div class="note">${io.althing.console.layout.Pairs.excerpt(line.model().description())}</div>

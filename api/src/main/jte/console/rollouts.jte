@@ -14,7 +14,7 @@
 @if(page.search().text("former").equals("true"))<input type="hidden" name="former" value="true">@endif<button>Search</button></form>
 @if(page.names().isPresent())@template.console.formerNames(names = page.names().get().former(), then = "Its rollouts from then are included.")@endif
 <section>@if(!page.rollouts().isEmpty())
-@template.console.count(shown = page.rollouts().size(), one = "rollout", many = "rollouts", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total())
+@template.console.count(shown = page.rollouts().size(), one = "rollout", many = "rollouts", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total(), counting = page.search().wanted().isEmpty() ? page.search().counting() : "")
 <div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested</th></tr></thead><tbody>
 @for(var line : page.rollouts())!{var rollout = line.rollout();}
 <tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a>@if(line.title().isPresent())<div>${line.title().get()}</div>@endif<div class="note">${rollout.reason()}</div></td>

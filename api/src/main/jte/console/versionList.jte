@@ -24,7 +24,7 @@
 @template.console.conditions(search = page.search(), found = !page.versions().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.versions().isEmpty())
-<form id="compare" class="heading" action="/console/compare">@template.console.count(shown = page.versions().size(), one = "version", many = "versions", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total())
+<form id="compare" class="heading" action="/console/compare">@template.console.count(shown = page.versions().size(), one = "version", many = "versions", whole = page.next().isEmpty() && page.search().from().isEmpty(), total = page.total(), counting = page.search().counting())
 @if(page.versions().size() > 1)<button>Compare the two ticked</button>@endif</form>
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
 @for(var entry : page.versions())

@@ -156,8 +156,10 @@ class AfterRollbackTest {
         IntStream.range(0, 60).forEach(i -> region.propose(Town.OPERATOR,
                 new Command.CreateModel(new ModelName("m" + i), "", i < 55 ? "ada" : "bob")));
 
-        assertThat(page("/console/models")).contains(">50 of 61 models<");
-        assertThat(page("/console/models?owner=ada")).contains(">50 of 55 models<");
+        assertThat(page("/console/models")).contains(">50 models on this page",
+                "/console/models?count=true\">Count all");
+        assertThat(page("/console/models?count=true")).contains(">50 of 61 models<");
+        assertThat(page("/console/models?count=true&owner=ada")).contains(">50 of 55 models<");
         assertThat(page("/console/audit")).containsPattern(">50 of \\d+ entries<");
     }
 

@@ -90,9 +90,7 @@ public final class HowTo {
 
     /** The sentence of a {@link Refusal}, with these facts. */
     static String refusal(String kind, List<String> facts) {
-        return BUTTONS.isBound()
-                ? Refusal.sentence(kind, facts, known -> ON_PAGES.getOrDefault(known, known.wording()))
-                : Refusal.sentence(kind, facts);
+        return Refusal.sentence(kind, facts, BUTTONS.isBound() ? ON_PAGES : Map.of());
     }
 
     /** Sentences that this thread makes meanwhile name buttons. */

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * @param path of the list
  * @param wanted the fields that are not empty
  * @param from where the page begins; empty for the first
+ * @param counted whether the reader has asked for the {@link Total}
  */
-public record Search(String path, Map<String, String> wanted, Optional<String> from) {
+public record Search(String path, Map<String, String> wanted, Optional<String> from, boolean counted) {
     private static final Pattern ITEM = Pattern.compile("(?:\\\\.?|[^,\\\\])++");
 
     private static final Pattern BLANK = Pattern.compile("(?U)\\s");
@@ -45,7 +46,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         Map<String, String> wanted = new TreeMap<>();
         fields.forEach(field -> wanted.put(field, query.apply(field).strip()));
         wanted.values().removeIf(String::isEmpty);
-        return new Search(path, wanted, Optional.of(query.apply("from")).filter(from -> !from.isEmpty()));
+        return new Search(path, wanted, Optional.of(query.apply("from")).filter(from -> !from.isEmpty()),
+                query.apply("count").equals("true"));
     }
 
     /** What the form shows in a field. */
@@ -152,6 +154,11 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     /** The address of the same search from another beginning. */
     public String next(Object start) {
         return with("from", start.toString());
+    }
+
+    /** The address of the same page with its total. */
+    public String counting() {
+        return with("count", "true") + from.map(start -> "&from=" + encoded(start)).orElse("");
     }
 
     /** The address of the same search with one more parameter. */

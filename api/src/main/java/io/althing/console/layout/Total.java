@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * How long a list of several pages is. Counting stops early, since an open page is made again after each change.
+ * How long a list of several pages is. It is counted only on request and stops early, since an open page is made again after each change.
  *
  * @param more whether the list goes on after so many
  */

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param next the address of the next page
  * @param fault what is wrong with the search; empty if nothing is
- * @param total empty if this page has all
+ * @param total empty unless it is asked for
  */
 public record VersionList(PageLayout layout, Search search, List<VersionEntry> versions, Optional<String> next,
         String fault, Optional<Total> total) {
@@ -57,10 +57,12 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
             });
             Found<VersionEntry> found = RenamedVersions.page(state, query, names, search.position(query.order()), PAGE);
             return new VersionList(layout, search, found.items(), found.next().map(search::next), "",
-                    found.next().or(search::from).map(_ -> Set.of("model", "sort").containsAll(search.wanted().keySet())
-                            ? Total.of(TableScan.keys(state, Table.VERSIONS,
-                                    query.model().map(model -> model + "/").orElse(""), Optional.empty()))
-                            : Total.found(most -> RenamedVersions.page(state, query, names, Optional.empty(), most))));
+                    Optional.of(search).filter(Search::counted)
+                            .map(_ -> Set.of("model", "sort").containsAll(search.wanted().keySet())
+                                    ? Total.of(TableScan.keys(state, Table.VERSIONS,
+                                            query.model().map(model -> model + "/").orElse(""), Optional.empty()))
+                                    : Total.found(most -> RenamedVersions.page(state, query, names, Optional.empty(),
+                                            most))));
         } catch (ProblemException wrong) {
             return new VersionList(layout, search, List.of(), Optional.empty(), wrong.problem().detail(),
                     Optional.empty());

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param regions the choices of the filter
  * @param next the address of the next page
  * @param fault what is wrong with the search; empty if nothing is
- * @param total empty if this page has all
+ * @param total empty unless it is asked for
  */
 public record ModelList(PageLayout layout, Search search, List<String> regions, List<Line> lines,
         Optional<String> next, String fault, Optional<Total> total) {
@@ -70,9 +70,10 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
             return new ModelList(layout, search, regions(state),
                     found.items().stream().map(entry -> line(state, entry)).toList(),
                     found.next().map(search::next), "",
-                    found.next().or(search::from).map(_ -> Set.of("sort").containsAll(search.wanted().keySet())
-                            ? Total.of(TableScan.keys(state, Table.MODELS, "", Optional.empty()))
-                            : Total.found(most -> find(state, search, Optional.empty(), most))));
+                    Optional.of(search).filter(Search::counted)
+                            .map(_ -> Set.of("sort").containsAll(search.wanted().keySet())
+                                    ? Total.of(TableScan.keys(state, Table.MODELS, "", Optional.empty()))
+                                    : Total.found(most -> find(state, search, Optional.empty(), most))));
         } catch (ProblemException wrong) {
             return new ModelList(layout, search, regions(state), List.of(), Optional.empty(), wrong.problem().detail(),
                     Optional.empty());

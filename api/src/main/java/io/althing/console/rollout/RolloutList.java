@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * @param unread why older rollouts cannot be listed; empty if they can
  * @param withFormer the address of the same search with the rollouts of models that had the name before, if it has left any out
  * @param names of the model that is searched for
- * @param total known only without conditions
+ * @param total known only on request, and without conditions
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
         Optional<String> next, String fault, String unread, Optional<String> withFormer, Optional<Names> names,
@@ -112,7 +112,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     /** The form alone. */
     public static RolloutList of(RegistryState state, Search search, PageLayout layout) {
         return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "",
-                Optional.empty(), Optional.empty(), Optional.of(search).filter(asked -> asked.wanted().isEmpty())
+                Optional.empty(), Optional.empty(),
+                Optional.of(search).filter(asked -> asked.counted() && asked.wanted().isEmpty())
                         .map(_ -> Total.of(TableScan.keys(state, Table.ROLLOUTS, "", Optional.empty()))));
     }
 

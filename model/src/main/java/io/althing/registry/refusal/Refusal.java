@@ -35,15 +35,17 @@ public sealed interface Refusal permits RequestRefusal, CatalogRefusal, PolicyRe
 
     /** The words for a refusal. A remembered one may be of a kind that this build no longer has. */
     static String sentence(String name, List<String> facts) {
-        return sentence(name, facts, Refusal::wording);
+        return sentence(name, facts, Map.of());
     }
 
-    /** The same in another wording. */
-    static String sentence(String name, List<String> facts, Function<Refusal, String> wording) {
+    /** The same, with these wordings in place of their kinds' own. */
+    static String sentence(String name, List<String> facts, Map<Refusal, String> instead) {
         Refusal kind = all().get(name);
-        return kind == null ? name + " " + facts : PLACE.matcher(wording.apply(kind)).replaceAll(place -> {
-            int index = Integer.parseInt(place.group(1));
-            return Matcher.quoteReplacement(index < facts.size() ? facts.get(index) : place.group());
-        });
+        return kind == null
+                ? name + " " + facts
+                : PLACE.matcher(instead.getOrDefault(kind, kind.wording())).replaceAll(place -> {
+                    int index = Integer.parseInt(place.group(1));
+                    return Matcher.quoteReplacement(index < facts.size() ? facts.get(index) : place.group());
+                });
     }
 }
