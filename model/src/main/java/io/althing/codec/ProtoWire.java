@@ -3,6 +3,7 @@ package io.althing.codec;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
+import io.althing.registry.values.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
@@ -114,6 +115,9 @@ interface ProtoWire {
         }
 
         private static void requireWholeCharacters(String text) {
+            if (Texts.isWhole(text)) {
+                return;
+            }
             for (int i = 0; i < text.length(); i++) {
                 if (Character.isSurrogate(text.charAt(i))) {
                     if (!Character.isSurrogatePair(text.charAt(i), i + 1 < text.length() ? text.charAt(i + 1) : 'x')) {

@@ -8,16 +8,19 @@ import java.util.Map;
 /** RFC 8259 read strictly, for the values {@link Json} can hold. */
 final class CanonicalJsonParser {
     private final String text;
+    /** A loop over these takes a fraction of the time of one over the text. */
+    private final char[] chars;
     private int at;
 
     CanonicalJsonParser(String text) {
         this.text = text;
+        this.chars = text.toCharArray();
     }
 
     Json document() {
         Json value = value(0);
         skipSpace();
-        if (at < text.length()) {
+        if (at < chars.length) {
             throw wrong("text after the end of the document");
         }
         return value;
@@ -93,7 +96,7 @@ final class CanonicalJsonParser {
         int start = at;
         expect('"');
         int end = at;
-        while (end < text.length() && plain(text.charAt(end))) {
+        while (end < chars.length && plain(chars[end])) {
             end++;
         }
         at = end;
@@ -149,14 +152,14 @@ final class CanonicalJsonParser {
         int start = at;
         taken('-');
         int first = at;
-        while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
+        while (at < chars.length && chars[at] >= '0' && chars[at] <= '9') {
             at++;
         }
         String digits = text.substring(start, at);
-        if (at < text.length() && ".eE".indexOf(text.charAt(at)) >= 0) {
+        if (at < chars.length && ".eE".indexOf(chars[at]) >= 0) {
             throw wrong("fractions and exponents are not used: write a decimal string");
         }
-        if (at == first || (text.charAt(first) == '0' && digits.length() > 1)) {
+        if (at == first || (chars[first] == '0' && digits.length() > 1)) {
             at = start;
             throw wrong("expected a value");
         }
@@ -178,16 +181,16 @@ final class CanonicalJsonParser {
     }
 
     private void skipSpace() {
-        while (at < text.length() && text.charAt(at) <= ' ' && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
+        while (at < chars.length && chars[at] <= ' ' && " \t\n\r".indexOf(chars[at]) >= 0) {
             at++;
         }
     }
 
     private char peek() {
-        if (at == text.length()) {
+        if (at == chars.length) {
             throw wrong("unexpected end");
         }
-        return text.charAt(at);
+        return chars[at];
     }
 
     private char next() {
@@ -197,7 +200,7 @@ final class CanonicalJsonParser {
     }
 
     private boolean taken(char c) {
-        if (at < text.length() && text.charAt(at) == c) {
+        if (at < chars.length && chars[at] == c) {
             at++;
             return true;
         }

@@ -14,8 +14,8 @@ public final class Texts {
 
     /** Whether the text has no half character. */
     public static boolean isWhole(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
+        for (char each : text.toCharArray()) {
+            if (Character.isSurrogate(each)) {
                 return text.codePoints().noneMatch(sign -> Character.getType(sign) == Character.SURROGATE);
             }
         }
