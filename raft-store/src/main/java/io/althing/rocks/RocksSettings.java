@@ -12,7 +12,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB's options for one replica's state. It holds a block cache of 16 MiB, at most three memtables of 16 MiB, and the index and
+ * RocksDB's options for one replica's state. It holds a block cache of 8 MiB, at most three memtables of 16 MiB, and the index and
  * the filter of each open file. Those stay outside the cache, since a large state would read them again for most keys. Compaction begins at eight files of level 0:
  * at four it cost a third more processor time for each write.
  *
@@ -32,9 +32,9 @@ final class RocksSettings implements AutoCloseable {
         this(mayCreate, USUAL_MIB);
     }
 
-    /** @param mebibytes of the block cache, and of each memtable */
+    /** @param mebibytes of each memtable; the block cache has half as many */
     RocksSettings(boolean mayCreate, int mebibytes) {
-        cache = new LRUCache(mebibytes * MIB, 2);
+        cache = new LRUCache(mebibytes * MIB / 2, 2);
         options.setWriteBufferSize(mebibytes * MIB);
         options.setCreateIfMissing(mayCreate);
         safety();

@@ -42,31 +42,36 @@ public final class RowCache {
     /**
      * A row.
      *
-     * @param value decoded; empty if there is no row
+     * @param value decoded; empty if there is no row, or if it has not been read since it changed
      * @param bytes as stored; empty if there is no row
      */
     record Row(Optional<?> value, Optional<byte[]> bytes) {
+        private boolean decoded() {
+            return value.isPresent() || bytes.isEmpty();
+        }
+
         private int size() {
             return KEY_BYTES + (bytes.isPresent() ? bytes.get().length : 0);
         }
     }
 
-    /** The row, if it is in the memory. */
+    /** The row, if it is in the memory and decoded. */
     @Nullable
     Row known(Slot slot) {
-        return rows.get(slot);
+        Row row = rows.get(slot);
+        return row != null && row.decoded() ? row : null;
     }
 
     /** The row, from the memory or from the store. */
     <T> Row get(Table<T> table, String key, Supplier<Optional<byte[]>> load, Function<byte[], T> decode) {
         Slot slot = Slot.of(table, key);
         Row known = rows.get(slot);
-        if (known != null) {
+        if (known != null && known.decoded()) {
             return known;
         }
-        Optional<byte[]> loaded = load.get();
+        Optional<byte[]> loaded = known == null ? load.get() : known.bytes();
         Row row = new Row(loaded.map(decode), loaded);
-        if ((loaded.isPresent() && bytes + row.size() <= MOST_BYTES) || repeats.again(slot)) {
+        if (known != null || (loaded.isPresent() && bytes + row.size() <= MOST_BYTES) || repeats.again(slot)) {
             keep(slot, row);
         }
         return row;
@@ -84,9 +89,11 @@ public final class RowCache {
         }
     }
 
-    /** The row as it was changed. */
-    void put(Slot slot, Row row) {
+    /** The row as it was changed. Only its bytes are kept: if it changes again soon, copying its objects in each collection costs more than decoding it. */
+    void put(Slot slot, Row changed) {
+        Row row = new Row(Optional.empty(), changed.bytes());
         Row before = rows.replace(slot, row);
+
         if (before != null) {
             bytes += row.size() - before.size();
             trim();
