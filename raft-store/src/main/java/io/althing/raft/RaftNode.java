@@ -157,6 +157,12 @@ public final class RaftNode<R> {
                 new Status.Positions(0, 0, machine.appliedIndex()), List.of(), Duration.ZERO, Duration.ZERO, false);
     }
 
+    /** As in the {@link #status}, and cheap enough for each read. */
+    public Status.Freshness freshness() {
+        RunningNode<R> node = running.get();
+        return node == null ? new Status.Freshness(0, Duration.ZERO, Duration.ZERO) : node.freshness();
+    }
+
     /** On the leader: adds a started, empty node without a vote. Completes when the log says so; catching up goes on. */
     public CompletableFuture<Void> addLearner(Member member) {
         return with(node -> node.membership().addLearner(member));

@@ -414,6 +414,10 @@ final class RunningNode<R> {
                 new StatusReport.Moment(System.nanoTime(), applied.get()));
     }
 
+    Status.Freshness freshness() {
+        return StatusReport.freshness(raft().node, view, new StatusReport.Moment(System.nanoTime(), applied.get()));
+    }
+
     private Raft<R> raft() {
         return Objects.requireNonNull(raft.get(), "only used after start");
     }

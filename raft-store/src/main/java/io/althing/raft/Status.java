@@ -24,7 +24,14 @@ public record Status(NodeId self, Role role, Optional<Member> leader, long term,
 
     /** How old the state of this node may be. */
     public Duration age() {
-        return applyDelay.compareTo(sinceLeader) > 0 ? applyDelay : sinceLeader;
+        return new Freshness(term, sinceLeader, applyDelay).age();
+    }
+
+    /** The part of a status that labels a local read. */
+    public record Freshness(long term, Duration sinceLeader, Duration applyDelay) {
+        public Duration age() {
+            return applyDelay.compareTo(sinceLeader) > 0 ? applyDelay : sinceLeader;
+        }
     }
 
     /** What the node is doing. */

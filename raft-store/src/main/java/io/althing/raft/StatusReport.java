@@ -30,13 +30,23 @@ final class StatusReport {
         Status.Role role = role(node, view, conf.contains(PeerNames.peer(self)));
         Optional<Member> leader = Optional.ofNullable(node.getLeaderId()).filter(l -> !l.isEmpty())
                 .map(PeerNames::member);
-        Duration age = role == Status.Role.LEADER
-                ? Duration.ZERO
-                : Duration.ofNanos(Math.max(0, moment.nanos() - view.leaderHeardNanos()));
+        Duration age = sinceLeader(node, view, moment);
+
         Status.Positions positions = positions(node, moment.applied());
         return new Status(self.node(), role, leader, term, positions, List.copyOf(members), age,
                 view.delay().after(positions.applied(), moment.nanos()),
                 view.fenced());
+    }
+
+    static Status.Freshness freshness(NodeImpl node, NodeView view, Moment moment) {
+        return new Status.Freshness(view.term(), sinceLeader(node, view, moment),
+                view.delay().after(positions(node, moment.applied()).applied(), moment.nanos()));
+    }
+
+    private static Duration sinceLeader(NodeImpl node, NodeView view, Moment moment) {
+        return role(node, view, true) == Status.Role.LEADER
+                ? Duration.ZERO
+                : Duration.ofNanos(Math.max(0, moment.nanos() - view.leaderHeardNanos()));
     }
 
     /** JRaft refuses to say how far the log of a node has come that an error has stopped. */

@@ -145,7 +145,7 @@ public final class JraftStore implements RegistryStore {
     }
 
     private <T> Read<T> local(Function<RegistryState, T> query) {
-        Status now = node.status();
+        Status.Freshness now = node.freshness();
         return read(query, now.term(), now.age());
     }
 
