@@ -6,6 +6,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.command.Event;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;
@@ -17,13 +18,14 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -46,8 +48,9 @@ public final class ArtifactReplicator implements AutoCloseable {
     private static final int AT_ONCE = 256;
     /** Changes after which a region may need a version that it had forgotten. */
     private static final Set<Table<?>> NEEDS = Set.of(Table.ROLLOUTS, Table.TARGETS, Table.POLICY_STATE);
-    private static final Set<Table<?>> MENTIONED = Set.of(Table.VERSIONS, Table.ALIASES, Table.FILES,
-            Table.VERSIONS_BY_STAGE);
+    /** Beyond so many unread mentions, everything is looked through instead. */
+    private static final int MOST_UNREAD = 10_000;
+
     /** So many versions and files are tried until they come. Further ones get one try at each look through everything. */
     private static final int PERSISTING = 2000;
     /** Looking through all versions takes at most one part in so many of the time. */
@@ -68,7 +71,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
     private final Set<Sha256> expected = ConcurrentHashMap.newKeySet();
     private final Plan plan;
-    private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<Mention> unread = new LinkedBlockingQueue<>(MOST_UNREAD);
     /** Whether all versions are to be looked through. */
     private final AtomicBoolean all = new AtomicBoolean(true);
     /** Whether rollouts may need other versions than before. */
@@ -79,7 +82,6 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** For the first try of a version that the log has just told of, so that it does not wait behind old ones. */
     private final Semaphore firstTurns = new Semaphore(8);
     private final Semaphore singleTries = new Semaphore(8);
-    private long told;
 
     /**
      * How artifacts are fetched.
@@ -98,9 +100,6 @@ public final class ArtifactReplicator implements AutoCloseable {
 
     record Key(ModelName model, VersionId version) {}
 
-    /** Audit entries that may tell of a version. */
-    private record Span(long from, long to) {}
-
     /** Begins at once. */
     public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Reporter reporter, Plan plan) {
         this.registry = registry;
@@ -115,7 +114,6 @@ public final class ArtifactReplicator implements AutoCloseable {
             confirmation.fetch(digest, () -> {});
             return true;
         }));
-        this.told = registry.audit().size();
         this.registration = registry.onApplied(this::applied);
         threads.start("artifact-watch", this::watch);
 
@@ -175,27 +173,26 @@ public final class ArtifactReplicator implements AutoCloseable {
     }
 
     private void applied(RegistryStore.AppliedNotice notice) {
-        boolean installed = notice.changed().containsAll(Table.all());
         boolean needs = !Collections.disjoint(notice.changed(), NEEDS);
-        boolean mentioned = !Collections.disjoint(notice.changed(), MENTIONED);
         if (needs) {
             moved.set(true);
         }
         if (notice.changed().contains(Table.POLICY_STATE)) {
             lookAgain();
         }
-        // a snapshot brings more entries than are worth reading, and some may lie in another node's cold store
-        if (mentioned && !installed) {
-            unread.add(new Span(told, notice.auditSize()));
+        for (Event event : notice.events()) {
+            if (Mention.in(event, region).filter(mention -> !unread.offer(mention)).isPresent()) {
+                lookAgain();
+            }
         }
+
         boolean policy = notice.changed().contains(Table.REGION_POLICIES);
         if (policy) {
             proposed.set(true);
         }
-        if (needs || policy || mentioned) {
+        if (needs || policy || !unread.isEmpty()) {
             wake.signal();
         }
-        told = notice.auditSize();
     }
 
     private void watch() throws InterruptedException {
@@ -204,9 +201,7 @@ public final class ArtifactReplicator implements AutoCloseable {
         while (true) {
             long seen = wake.now();
             try {
-                for (Span span = unread.poll(); span != null; span = unread.poll()) {
-                    scan(span);
-                }
+                seeMentioned();
                 boolean serving = System.nanoTime() - rested >= 0 && moved.getAndSet(false);
                 if (proposed.getAndSet(false) || serving) {
                     read(state -> Datasets.named(state).toList()).forEach(this::see);
@@ -315,27 +310,23 @@ public final class ArtifactReplicator implements AutoCloseable {
         return registry.read(new Consistency.Local(), query).join().value();
     }
 
-    private void scan(Span span) {
-        long next = span.from();
-        while (next < span.to()) {
-            List<byte[]> entries = registry.audit().entries(next, (int) Math.min(AT_ONCE, span.to() - next));
-            if (entries.isEmpty()) {
-                return;
-            }
-            entries.stream().flatMap(entry -> Mention.in(entry, region)).flatMap(this::jobs)
+    private void seeMentioned() {
+        List<Mention> mentions = new ArrayList<>();
+        while (unread.drainTo(mentions, AT_ONCE) > 0) {
+            read(state -> mentions.stream().flatMap(mention -> jobs(state, mention)).toList())
                     .forEach(job -> see(job, true));
-            next += entries.size();
+            mentions.clear();
         }
     }
 
-    private Stream<Job> jobs(Mention mention) {
+    private Stream<Job> jobs(RegistryState state, Mention mention) {
         return switch (mention) {
             case Mention.OfFile file -> Stream.of(job(file.path(), file.digest()));
-            case Mention.OfVersion named -> read(state -> confirmation.unfinished(state,
-                    state.get(Table.VERSIONS, Table.key(named.model(), named.version())).stream()).toList()).stream()
+            case Mention.OfVersion named -> confirmation
+                    .unfinished(state, state.get(Table.VERSIONS, Table.key(named.model(), named.version())).stream())
                     .map(this::job);
-            case Mention.OfModel named -> read(state -> confirmation.unfinished(state,
-                    KeptVersions.withFiles(state, named.model() + "/")).toList()).stream().map(this::job);
+            case Mention.OfModel named ->
+                confirmation.unfinished(state, KeptVersions.withFiles(state, named.model() + "/")).map(this::job);
         };
     }
 

@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param body digest of the request's command and precondition
  * @param auditIndex its place in the audit log, if it has one
  */
-public record RequestMemory(Sha256 body, long index, Optional<Long> auditIndex, Optional<Rejection> rejection,
-        long slot) {
+public record RequestMemory(Sha256 body, long index, Optional<Long> auditIndex, Optional<Rejection> rejection) {
     /**
      * Requests of one agreed time that follow each other in the queue of things to forget. It lies at the place of the first.
      *

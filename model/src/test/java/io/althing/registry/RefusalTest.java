@@ -18,7 +18,7 @@ class RefusalTest {
 
     private static RequestMemory remembered(Cause why) {
         return new RequestMemory(Sha256.of("body"), 7, Optional.empty(),
-                Optional.of(new Rejection.NotNow("in-use", why)), 0);
+                Optional.of(new Rejection.NotNow("in-use", why)));
     }
 
     private static String stored(RequestMemory memory) {

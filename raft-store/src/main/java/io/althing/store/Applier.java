@@ -19,6 +19,7 @@ import io.althing.registry.RequestMemory;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
 import io.althing.registry.command.Bounds;
+import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
@@ -75,6 +76,7 @@ public final class Applier {
     private final GroupSizes sizes = new GroupSizes();
     private final RecentMarks recent = new RecentMarks();
     private final Set<Table<?>> changed = new HashSet<>();
+    private final List<Event> happened = new ArrayList<>();
     private final KnownRequests known;
     private final LeafTile leaves;
     /** The store has one writer at a time: applying, or now and then {@link #release}. */
@@ -189,6 +191,7 @@ public final class Applier {
             throw new IllegalStateException("the state is of feature level " + level + ", and has not been converted");
         }
         changed.clear();
+        happened.clear();
         var results = new ArrayList<Optional<Result>>(records.size());
         while (results.size() < records.size()) {
             results.addAll(batch(records.subList(results.size(), records.size())));
@@ -252,6 +255,11 @@ public final class Applier {
         return Set.copyOf(changed);
     }
 
+    /** The events of the latest {@link #apply}, in order. To be called on the applying thread. */
+    public List<Event> events() {
+        return List.copyOf(happened);
+    }
+
     /** One record on its way into the batch. */
     private final class Application {
         private final BatchState batch;
@@ -279,7 +287,7 @@ public final class Applier {
             Optional<RequestMemory> before = known.mayHold(key) ? batch.get(Table.REQUESTS, key) : Optional.empty();
             return before.isPresent()
                     ? again(before.get(), decoded.get())
-                    : answered(evaluator.evaluate(batch, decoded.get(), at, edge.size()), at, clock, key);
+                    : answered(evaluator.evaluate(batch, decoded.get(), key, at, edge.size()), at, clock, key);
         }
 
         private Optional<ProposalCodec.Decoded> decoded() {
@@ -313,6 +321,9 @@ public final class Applier {
                 if (judged.entry().isEmpty() || !row.change().table().audited()) {
                     digest(row.key(), row.value());
                 }
+            }
+            if (judged.outcome() instanceof Outcome.Accepted accepted) {
+                happened.addAll(accepted.events());
             }
             Optional<Long> auditIndex = judged.entry().map(this::append);
             if (!judged.memory().isEmpty()) {

@@ -48,9 +48,12 @@ public final class Evaluator {
         this.entries = entries;
     }
 
-    /** @param auditSize the place its audit entry would have */
-    Evaluation evaluate(BatchState batch, ProposalCodec.Decoded decoded, Applied at, long auditSize) {
-        var one = new Hearing(batch, decoded, at, auditSize);
+    /**
+     * @param request its key in the {@link RequestLedger}
+     * @param auditSize the place its audit entry would have
+     */
+    Evaluation evaluate(BatchState batch, ProposalCodec.Decoded decoded, String request, Applied at, long auditSize) {
+        var one = new Hearing(batch, decoded, request, at, auditSize);
         return decoded.proposal().command() instanceof Command.Tick ? one.tick() : one.judged();
     }
 
@@ -59,11 +62,13 @@ public final class Evaluator {
         private final BatchState batch;
         private final ProposalCodec.Decoded decoded;
         private final Proposal proposal;
+        private final String request;
         private final Applied at;
         private final long auditSize;
 
-        Hearing(BatchState batch, ProposalCodec.Decoded decoded, Applied at, long auditSize) {
+        Hearing(BatchState batch, ProposalCodec.Decoded decoded, String request, Applied at, long auditSize) {
             this.batch = batch;
+            this.request = request;
             this.decoded = decoded;
             this.proposal = decoded.proposal();
             this.at = at;
@@ -133,8 +138,8 @@ public final class Evaluator {
             long agreed = batch.get(Table.CLOCK, Table.ONLY).map(Clock::agreedMillis).orElse(0L);
             var memory = new RequestMemory(decoded.body(), at.index(),
                     audited ? Optional.of(auditSize) : Optional.empty(),
-                    rejection, 0);
-            List<StateDelta.Change<?>> changes = RequestLedger.remember(batch, RequestLedger.key(proposal), memory,
+                    rejection);
+            List<StateDelta.Change<?>> changes = RequestLedger.remember(batch, request, memory,
                     agreed);
             if (rejection.isPresent()) {
                 // it quotes the caller: if it cannot be stored, that must show here and not when the batch is written

@@ -2,9 +2,11 @@ package io.althing.store;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
 import io.althing.registry.command.Proposal;
 import io.althing.store.kv.KeyValue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -71,10 +73,12 @@ public interface RegistryStore extends AutoCloseable {
      * @param index its log index so far
      * @param auditSize how many audit entries there are now
      * @param changed the tables with changed rows, the memory of requests apart; all of them after a snapshot was installed
+     * @param events what happened since the last notice, in order; none after a snapshot was installed
      */
-    record AppliedNotice(long index, long auditSize, Set<Table<?>> changed) {
+    record AppliedNotice(long index, long auditSize, Set<Table<?>> changed, List<Event> events) {
         public AppliedNotice {
             changed = Set.copyOf(changed);
+            events = List.copyOf(events);
         }
     }
 }

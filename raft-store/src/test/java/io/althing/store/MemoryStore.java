@@ -73,7 +73,8 @@ public final class MemoryStore implements RegistryStore {
     private Receipt applied(byte[] payload) {
         var record = new LogRecord(applier.appliedIndex() + 1, clock.instant(), payload);
         Receipt receipt = applier.apply(List.of(record)).get(0).orElseThrow().receipt();
-        var notice = new AppliedNotice(applier.appliedIndex(), applier.auditSize(), applier.changed());
+        var notice = new AppliedNotice(applier.appliedIndex(), applier.auditSize(), applier.changed(),
+                applier.events());
         listeners.forEach(listener -> listener.accept(notice));
         return receipt;
     }

@@ -106,7 +106,7 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Con
                     () -> new IllegalStateException("the log repeated an entry that was applied already")));
         }
         onApplied.accept(new RegistryStore.AppliedNotice(applier.appliedIndex(), applier.auditSize(),
-                applier.changed()));
+                applier.changed(), applier.events()));
         return receipts;
     }
 
@@ -136,7 +136,7 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Con
         before.values().close();
         home.removeStrangers();
         onApplied.accept(new RegistryStore.AppliedNotice(installed.applier().appliedIndex(),
-                installed.applier().auditSize(), Set.copyOf(Table.all())));
+                installed.applier().auditSize(), Set.copyOf(Table.all()), List.of()));
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -1,6 +1,7 @@
 package io.althing.chaos.sim.log;
 
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
 import io.althing.store.Applier;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore.AppliedNotice;
@@ -122,7 +123,7 @@ final class Applying {
         for (long index = first; index <= machine.index(); index++) {
             answer(index, Optional.empty());
         }
-        stands(machine.applier().changed());
+        stands(machine.applier().changed(), machine.applier().events());
         snapshotIfDue();
         if (mine == life) {
             soon();
@@ -140,13 +141,13 @@ final class Applying {
     void installed(long index) {
         machine = new SimStateMachine(disk.state(), parts, index);
         commit = index;
-        stands(Set.copyOf(Table.all()));
+        stands(Set.copyOf(Table.all()), List.of());
     }
 
-    private void stands(Set<Table<?>> changed) {
+    private void stands(Set<Table<?>> changed, List<Event> events) {
         parts.watch().stands(replica, machine.applier().appliedIndex(), machine.applier().chainDigest(),
                 machine.applier().auditHead());
-        var notice = new AppliedNotice(machine.index(), machine.applier().auditSize(), changed);
+        var notice = new AppliedNotice(machine.index(), machine.applier().auditSize(), changed, events);
         List.copyOf(listeners).forEach(listener -> listener.accept(notice));
     }
 
