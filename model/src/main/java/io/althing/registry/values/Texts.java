@@ -13,6 +13,7 @@ public final class Texts {
     }
 
     /** Whether the text has no half character. */
+    @SuppressWarnings("LoopOverCharArray") // with a node's limits on inlining, charAt is a call for each character
     public static boolean isWhole(String text) {
         for (char each : text.toCharArray()) {
             if (Character.isSurrogate(each)) {
