@@ -38,6 +38,8 @@ public final class RolloutPlanner {
     /** Tables on which no plan depends: after a change in these alone nothing need be planned. */
     public static final Set<Table<?>> UNMOVED_BY = Set.of(Table.TAGS);
 
+    /** A plan looks at no further rollout once so many commands are due; the next plan goes on. */
+    private static final int ENOUGH = 64;
     private static final String NOTHING_CHANGED = "nothing-changed";
 
     private final Registry rules = new Registry((key, statement, signature) -> false);
@@ -67,13 +69,18 @@ public final class RolloutPlanner {
      * @param now the wall clock, for the stamp that a rule might look at; deadlines go by agreed time in the state
      */
     public Plan plan(RegistryState state, Instant now) {
+        return plan(state, Silence.latest(state), now);
+    }
+
+    /** @param latest each model's latest rollout, or those of {@link RunningRollouts} */
+    public Plan plan(RegistryState state, List<Rollout> latest, Instant now) {
         if (state.get(Table.GENESIS, Table.ONLY).isEmpty()) {
             return new Plan(List.of(), List.of(), false);
         }
         var draft = new Draft(state, new Applied(0, now, now));
         policies.due(state).ifPresent(draft::offer);
         draft.clock |= !state.range(Table.DEADLINES, "", Optional.empty(), 1).isEmpty();
-        List<Region> awaited = Silence.awaited(state);
+        List<Region> awaited = Silence.awaited(state, latest);
         draft.clock |= !awaited.isEmpty();
         Stream.concat(
                 awaited.stream()
@@ -81,7 +88,9 @@ public final class RolloutPlanner {
                 Regions.departing(state).stream()).distinct()
                 .forEach(region -> draft.offer(new Plan.Due("give-up/" + region, new Command.GiveUpRegion(region))));
         for (ActiveRollout active : state.all(Table.ACTIVE_ROLLOUTS, "")) {
-            Rollouts.of(state, active.rollout()).ifPresent(draft::rollout);
+            if (draft.due.size() < ENOUGH) {
+                Rollouts.of(state, active.rollout()).ifPresent(draft::rollout);
+            }
         }
         if (!Moves.pending(state).isEmpty()) {
             draft.offer(new Plan.Due("tidy", new CatalogCommand.TidyCatalog()));

@@ -38,6 +38,11 @@ public record MovedState(RegistryState stored) implements RegistryState {
                 .findFirst().or(() -> moves.occupy(model) ? Optional.empty() : stored.get(table, key)));
     }
 
+    @Override
+    public Optional<Stamped> stamped() {
+        return stored.stamped();
+    }
+
     private Optional<VersionRef> retired(String key) {
         String name = key.substring(key.indexOf('/') + 1);
         return Moves.stored(stored).all().stream()

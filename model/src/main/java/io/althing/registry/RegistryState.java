@@ -43,6 +43,17 @@ public interface RegistryState {
         return false;
     }
 
+    /** When its rows last changed, if it knows. No result may depend on it. */
+    default Optional<Stamped> stamped() {
+        return Optional.empty();
+    }
+
+    /**
+     * @param index the last log index that the state shows
+     * @param stamps of the rows where they lie; they may be of later changes, too
+     */
+    record Stamped(long index, RowStamps stamps) {}
+
     record Row<T>(String key, T value) {}
 
     /** Every row under the prefix; only for tables that stay small. */

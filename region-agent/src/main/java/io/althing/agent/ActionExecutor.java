@@ -43,7 +43,6 @@ import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.RouterUnavailableException;
 import io.althing.serving.route.SplitState;
 import io.althing.telemetry.count.ArmWindow;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -65,12 +64,12 @@ final class ActionExecutor {
     /** What lies on the agent's desk besides. */
     record Dependencies(Inbox inbox, RegistrySession session, RolloutAnalyses analyses,
             Map<RolloutId, Recovery> recovering,
-            RetryingTasks retries, Lease lease, OwnPolicy policy) {}
+            RetryingTasks retries, Lease lease, OwnPolicy policy, Attention attention) {}
 
     private final Region region;
     private final AgentParts parts;
     private final Dependencies dependencies;
-    private final Map<ModelName, LocalState.Placed> placed = new HashMap<>();
+    private final Placements placed = new Placements();
     private final SettledRequests settled = new SettledRequests();
     /** Under which ids things are said that were refused before. */
     private final Remembered<String, String> anew = new Remembered<>(SettledRequests.MOST);
@@ -88,18 +87,21 @@ final class ActionExecutor {
         this.region = region;
         this.parts = parts;
         this.dependencies = dependencies;
-        this.installations = new Installations(parts, dependencies.inbox(), lanes);
+        this.installations = new Installations(parts, dependencies.inbox(), lanes, dependencies.attention()::wake);
         this.rehearsals = new Rehearsals(parts, dependencies.inbox(), lanes, installations);
         this.blobs = new FetchedBlobs(parts, dependencies.inbox(), lanes);
         this.probations = new Probations(parts, dependencies.policy().files());
         this.proofs = new SplitProofs(parts.router());
         dependencies.analyses().provenBy(proofs);
         this.outbox = Outbox.of(parts.journal().entries());
+        outbox.waiting().forEach(letter -> dependencies.attention().wake(letter.act().model()));
     }
 
     /** Writes down the rollback of a version that has failed its probation, and says whether there was one. The next plan moves the traffic. */
     boolean judgeProbations(RegionView view, AgentTime now) {
-        probations.follow(view, now);
+        Attention.Focus focus = dependencies.attention().on(view);
+        probations.follow(focus.view(), focus.models(), now);
+        dependencies.attention().narrow();
         Optional<JournalAct.WentBack> failed = probations.failed(view, outbox,
                 new SharedAlpha(dependencies.lease().agents()));
         failed.ifPresent(act -> {
@@ -112,6 +114,7 @@ final class ActionExecutor {
     private void journal(JournalAct.WentBack act) {
         LOG.warn("version {} of model {} is rolled back in this region: {}", act.version(), act.model(), act.why());
         parts.journal().append(act);
+        dependencies.attention().wake(act.model());
         outbox = Outbox.of(parts.journal().entries());
     }
 
@@ -147,7 +150,7 @@ final class ActionExecutor {
                 : Optional.empty();
         journal(new JournalAct.WentBack(back.model(), back.rollout(), back.version(), back.cause(), back.why(),
                 failedAnalysis));
-        LocalState.Placed current = placed.get(back.model());
+        LocalState.Placed current = placed.all().get(back.model());
         if (back.rest() == 0) {
             analysis.ifPresent(RolloutAnalysis::close);
         }
@@ -253,32 +256,32 @@ final class ActionExecutor {
     }
 
     private ActualWeights placed(RouteTarget target) {
-        return LocalState.actual(placed, target.model());
+        return LocalState.actual(placed.all(), target.model());
     }
 
     /** Notes what is served. */
     void place(ActualWeights actual, AgentTime now) {
-        LocalState.Placed before = placed.get(actual.model());
+        LocalState.Placed before = placed.all().get(actual.model());
         var plain = new ActualWeights(actual.model(), actual.index(), actual.stable(), actual.canary(),
                 Optional.empty());
         if (before == null || !before.actual().equals(plain)) {
-            placed.put(actual.model(),
-                    new LocalState.Placed(plain, now, Optional.of(now.nanos()).filter(_ -> !builtIn(actual.model())),
-                            parts.router().fence(actual.model())));
+            dependencies.attention().wake(actual.model());
+            placed.put(new LocalState.Placed(plain, now, Optional.of(now.nanos()).filter(_ -> !builtIn(actual.model())),
+                    parts.router().fence(actual.model())));
             readings.forget(actual.model());
             parts.observations().serves(plain);
         }
     }
 
     private void read(ModelName model, boolean quorum) {
-        LocalState.Placed before = placed.get(model);
+        LocalState.Placed before = placed.all().get(model);
         lanes.add(AgentAction.ReadRouter.LANE);
         parts.background().execute(() -> {
             RouterReadings.Reading reading = RouterReadings.read(parts.router(), model);
             dependencies.inbox().post(() -> {
                 lanes.remove(AgentAction.ReadRouter.LANE);
                 reading.found().ifPresent(served -> dependencies.retries().over(RouterReadings.learning(model)));
-                if (before != null && before.equals(placed.get(model))) {
+                if (before != null && before.equals(placed.all().get(model))) {
                     compare(before, reading, quorum, parts.clock().now());
                 }
             });
@@ -286,7 +289,7 @@ final class ActionExecutor {
     }
 
     private void compare(LocalState.Placed before, RouterReadings.Reading reading, boolean quorum, AgentTime now) {
-        placed.put(before.actual().model(), before.read(now));
+        placed.put(before.read(now));
         readings.note(before.actual(), reading);
         reading.found().filter(readings::completes)
                 .ifPresent(served -> dependencies.retries().over(AgentAction.moving(served.model())));
@@ -323,7 +326,7 @@ final class ActionExecutor {
     private void place(AgentAction.PlaceTesters place) {
         List<ArmOverride> wanted = place.testers().stream().map(tester -> new ArmOverride(tester.header(),
                 tester.value(), tester.canary() ? Arm.CANARY : Arm.STABLE)).toList();
-        testers.put(place.model(), place.testers());
+        testers.compute(place.model(), (_, _) -> wanted.isEmpty() ? null : place.testers());
         if (!parts.router().place(place.model(), wanted)) {
             LOG.warn("the policy lets callers choose their version of {} by a header, but the traffic service that this"
                     + " agent asks cannot do that; remove overrides from the policy", place.model());
@@ -331,7 +334,7 @@ final class ActionExecutor {
     }
 
     private void watch(AgentAction.WatchRecovery watch, RegionView view, AgentTime now) {
-        Optional<VersionId> stable = LocalState.actual(placed, watch.model()).stable();
+        Optional<VersionId> stable = LocalState.actual(placed.all(), watch.model()).stable();
         Optional<RegionView.Part> own = view.rollouts().stream()
                 .filter(part -> part.rollout().id().equals(watch.rollout())).findFirst();
         own.ifPresent(part -> dependencies.analyses().observe(watch.model(), part.policy()));
@@ -378,8 +381,8 @@ final class ActionExecutor {
 
     /** The state of each split that is not the gateway's own. */
     List<AgentStatus.Split> splits() {
-        return placed.values().stream().map(LocalState.Placed::actual).filter(actual -> !builtIn(actual.model()))
-                .sorted(Comparator.comparing(ActualWeights::model)).map(actual -> new AgentStatus.Split(actual.model(),
+        return placed.serving().stream().filter(actual -> !builtIn(actual.model()))
+                .map(actual -> new AgentStatus.Split(actual.model(),
                         parts.router().of(actual.model()).capabilities(), proofs.state(actual)))
                 .toList();
     }
@@ -433,7 +436,7 @@ final class ActionExecutor {
         outbox = Outbox.of(parts.journal().entries());
     }
 
-    Map<ModelName, LocalState.Placed> placed() {
+    Placements placed() {
         return placed;
     }
 
@@ -457,8 +460,8 @@ final class ActionExecutor {
         return testers;
     }
 
-    List<AgentStatus.Probationer> probations() {
-        return probations.shown();
+    Probations probations() {
+        return probations;
     }
 
     Outbox outbox() {

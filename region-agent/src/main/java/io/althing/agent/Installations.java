@@ -12,6 +12,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Texts;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
@@ -19,12 +20,14 @@ import io.althing.serving.route.RouteTarget;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -43,10 +46,19 @@ final class Installations {
     /** A harmful version may keep its server too busy to answer, so a rollback waits no longer for that. */
     private static final Duration PROBE_PATIENCE = Duration.ofSeconds(1);
 
+    /** So many ways back are loaded at a time. */
+    private static final int PREPARED_AT_ONCE = 4;
+
     private final AgentParts parts;
     private final Inbox inbox;
     private final Set<String> lanes;
-    private final Set<LocalState.Hosted> hosted = new HashSet<>();
+    private final Consumer<ModelName> news;
+    private final Map<ModelName, Set<LocalState.Hosted>> hosted = new HashMap<>();
+    /** Ways back that wait for their turn, and how many have it. */
+    private final Queue<LocalState.Hosted> toPrepare = new ArrayDeque<>();
+    private int preparing;
+    /** How many versions are being loaded or let go. */
+    private int moving;
     private final Map<LocalState.Hosted, Trouble> troubles = new HashMap<>();
     /** When the server of a version was asked whether it still has it, as long as the answer is due. */
     private final Map<LocalState.Hosted, Long> probing = new HashMap<>();
@@ -75,8 +87,12 @@ final class Installations {
 
     private record Probed(Found found, long at) {}
 
-    /** @param lanes takes the names of what is on the way */
-    Installations(AgentParts parts, Inbox inbox, Set<String> lanes) {
+    /**
+     * @param lanes takes the names of what is on the way
+     * @param news is told a model that has got a version
+     */
+    Installations(AgentParts parts, Inbox inbox, Set<String> lanes, Consumer<ModelName> news) {
+        this.news = news;
         this.parts = parts;
         this.inbox = inbox;
         this.lanes = lanes;
@@ -96,7 +112,7 @@ final class Installations {
         }
         boolean canary = view.targets().stream().anyMatch(target -> target.model().equals(install.model())
                 && target.canary().filter(share -> share.version().equals(install.version())).isPresent());
-        load(version, canary, failure -> {
+        load(version, canary, () -> {}, failure -> {
             if (failure.stillLoading()) {
                 loading.putIfAbsent(version, now.nanos());
             } else {
@@ -106,26 +122,52 @@ final class Installations {
         });
     }
 
-    /** Whether it has begun. Versions that users wait for come first, so it begins only while no other is loaded or let go. */
+    /** Whether it is taken on. Versions that users wait for come first, so one begins only while no other is loaded or let go. */
     boolean prepare(AgentAction.Prepare prepare) {
-        if (lanes.stream().anyMatch(lane -> lane.startsWith(LANE))) {
+        if (moving > preparing) {
             return false;
         }
-        load(new LocalState.Hosted(prepare.model(), prepare.version()), false,
-                failure -> LOG.warn("{} {} cannot be loaded: {}. A rollback would return to it and try again",
-                        prepare.model(), prepare.version(), failure.why()));
+        toPrepare.add(new LocalState.Hosted(prepare.model(), prepare.version()));
+        prepareNext();
         return true;
     }
 
-    private void load(LocalState.Hosted version, boolean canary, Consumer<Failure> failed) {
+    private void prepareNext() {
+        while (moving == preparing && preparing < PREPARED_AT_ONCE && !toPrepare.isEmpty()) {
+            LocalState.Hosted version = toPrepare.remove();
+            if (!busy(version) && !hosted.getOrDefault(version.model(), Set.of()).contains(version)) {
+                preparing++;
+                load(version, false, () -> preparing--,
+                        failure -> LOG.warn("{} {} cannot be loaded: {}. A rollback would return to it and try again",
+                                version.model(), version.version(), failure.why()));
+            }
+        }
+    }
+
+    private void begins(String lane) {
+        lanes.add(lane);
+        moving++;
+    }
+
+    private void ends(String lane) {
+        lanes.remove(lane);
+        moving--;
+        prepareNext();
+    }
+
+    private void load(LocalState.Hosted version, boolean canary, Runnable over, Consumer<Failure> failed) {
         String lane = lane(version);
         Consumer<Optional<Failure>> ended = failure -> {
-            lanes.remove(lane);
-            failure.ifPresentOrElse(failed, () -> loaded(version));
+            try {
+                failure.ifPresentOrElse(failed, () -> loaded(version));
+            } finally {
+                over.run();
+                ends(lane);
+            }
         };
         CompletableFuture<RegistryAnswer<ModelVersion>> asked = parts.link().version(version.model(),
                 version.version());
-        lanes.add(lane);
+        begins(lane);
         inbox.when(asked, answer -> {
             Optional<ModelVersion> described = answer.held();
             if (described.isEmpty()) {
@@ -227,11 +269,11 @@ final class Installations {
 
     void release(AgentAction.Release release) {
         var version = new LocalState.Hosted(release.model(), release.version());
-        hosted.remove(version);
+        hosted.computeIfPresent(version.model(), (_, own) -> own.remove(version) && own.isEmpty() ? null : own);
         probed.remove(version);
         unproven.remove(version);
         String lane = lane(version);
-        lanes.add(lane);
+        begins(lane);
         parts.background().execute(() -> {
             try {
                 parts.host().release(release.model(), release.version());
@@ -241,7 +283,7 @@ final class Installations {
                 LOG.warn("the files of {} {} cannot be deleted: {}", release.model(), release.version(),
                         e.getMessage());
             } finally {
-                inbox.post(() -> lanes.remove(lane));
+                inbox.post(() -> ends(lane));
             }
         });
     }
@@ -269,7 +311,8 @@ final class Installations {
     void loaded(LocalState.Hosted version) {
         loading.remove(version);
         troubles.remove(version);
-        if (hosted.add(version)) {
+        if (hosted.computeIfAbsent(version.model(), _ -> new HashSet<>()).add(version)) {
+            news.accept(version.model());
             long now = parts.clock().now().nanos();
             troubles.replaceAll((other, trouble) -> other.model().equals(version.model())
                     ? new Trouble(trouble.why(), trouble.certain(), new Attempts(now, trouble.attempts().last()))
@@ -355,7 +398,9 @@ final class Installations {
         return troubles.entrySet().stream().filter(e -> busy(e.getKey()) || !e.getValue().attempts().outdated(now));
     }
 
-    Set<LocalState.Hosted> hosted() {
-        return hosted;
+    /** The loaded versions of these models. */
+    Set<LocalState.Hosted> hosted(Set<ModelName> models) {
+        return models.stream().flatMap(model -> hosted.getOrDefault(model, Set.of()).stream())
+                .collect(Collectors.toSet());
     }
 }

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A region's agent. One thread does everything: it takes in answers, takes the checks that are due, plans, and does what the plan
- * says, again and again until nothing is left to do. Nothing it waits for is waited for on that thread except the journal's disk (for
+ * says, again and again until nothing is left to do. It plans only for the models that have its {@link Attention}. Nothing it waits for is waited for on that thread except the journal's disk (for
  * at most {@link Journal#PATIENCE}) and the router.
  */
 public final class RegionAgent implements AutoCloseable {
@@ -50,6 +50,10 @@ public final class RegionAgent implements AutoCloseable {
     private static final Duration SHOW_AT_REST = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(RegionAgent.class);
     private static final int MOST_ROUNDS = 16;
+    /** While more models have attention, a pass takes so long that answers are better gathered than taken in one by one. */
+    private static final int CROWD = 32;
+    /** With more than a crowd of models, what the status says of each may be so old for each one that there is. */
+    private static final Duration CENSUS_PER_MODEL = Duration.ofMillis(4);
 
     private final AgentSettings settings;
     private final AgentParts parts;
@@ -62,14 +66,19 @@ public final class RegionAgent implements AutoCloseable {
     private final Map<RolloutId, Recovery> recovering = new HashMap<>();
     private final RetryingTasks retries = new RetryingTasks();
     private final RegionSegments segments = new RegionSegments();
+    private final Attention attention = new Attention();
+    private final ExpectedModels expected = new ExpectedModels();
     private final AtomicBoolean woken = new AtomicBoolean();
-    /** No rollout runs and the last pass found nothing to do: until something is heard, another would find nothing either. */
+    /** No model has attention and the last pass found nothing to do: until something is heard, another would find nothing either. */
     private boolean settled;
+    private Optional<Census> census = Optional.empty();
     private long shownAt;
     private long notedAt;
     private long watchedAt;
     private volatile Optional<AgentStatus> status = Optional.empty();
     private volatile Optional<RegionView> latestView = Optional.empty();
+    /** Monotonic time before which news waits for the next pass. */
+    private volatile long gatherUntil = System.nanoTime();
     private volatile Runnable waker = () -> {};
     private volatile Optional<ScheduledExecutorService> thread = Optional.empty();
 
@@ -88,7 +97,8 @@ public final class RegionAgent implements AutoCloseable {
         settings.name().ifPresent(name -> parts.journal().fill(1, "the registry knows the agent by this journal"));
         this.lease = new Lease(settings.name(), parts.journal().id(), settings.others());
         this.executor = new ActionExecutor(settings.region(), parts,
-                new ActionExecutor.Dependencies(inbox, session, analyses, recovering, retries, lease, policy));
+                new ActionExecutor.Dependencies(inbox, session, analyses, recovering, retries, lease, policy,
+                        attention));
     }
 
     /**
@@ -113,13 +123,18 @@ public final class RegionAgent implements AutoCloseable {
 
     private void wake() {
         thread.filter(own -> !own.isShutdown() && woken.compareAndSet(false, true))
-                .ifPresent(own -> own.execute(this::pulse));
+                .ifPresent(own -> {
+                    var _ = own.schedule(this::pulse, gatherUntil - System.nanoTime(), TimeUnit.NANOSECONDS);
+                });
     }
 
     private void pulse() {
         woken.set(false);
+        long start = System.nanoTime();
         try {
             tick();
+            long end = System.nanoTime();
+            gatherUntil = end + (attention.size() > CROWD ? Math.min(end - start, settings.pulse().toNanos()) : 0);
         } catch (RuntimeException | Error e) {
             LOG.error("the agent loop of region {} failed; it goes on in a moment. Please report this",
                     settings.region(),
@@ -138,17 +153,19 @@ public final class RegionAgent implements AutoCloseable {
         settled &= !hear(now);
         session.view().ifPresent(view -> retries.always("judging versions on probation", now,
                 () -> settled &= !executor.judgeProbations(view, now)));
+        executor.placed().longestUnread(now).ifPresent(attention::wake);
+        settled &= attention.size() == 0 && !executor.probations().suspicious();
         if (settled) {
             show(now, SHOW_AT_REST);
             return;
         }
-        session.view()
+        focus().map(Attention.Focus::view)
                 .ifPresent(view -> analyses.passes(now, view, session.contact().linearizable(), lease.leads(view),
                         this::actual));
         analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();
-        for (int round = 0; round < MOST_ROUNDS; round++) {
+        for (int round = 0; round < (attention.size() > CROWD ? 2 : MOST_ROUNDS); round++) {
             boolean acted = round(now, done);
             retries.always("noting what is served", now, () -> noteServing(now));
             boolean heard = hear(now);
@@ -158,9 +175,13 @@ public final class RegionAgent implements AutoCloseable {
             }
         }
         settled = done.isEmpty() && !lease.named() && retries.all().isEmpty() && executor.outbox().waiting().isEmpty()
-                && session.view().filter(view -> view.rollouts().isEmpty()).isPresent();
+                && focus().isPresent() && attention.size() == 0;
         note(now);
         show(now, analyses.all().isEmpty() && executor.installations().loading().isEmpty() ? SHOW_AT_REST : SHOW);
+    }
+
+    private Optional<Attention.Focus> focus() {
+        return session.view().map(attention::on);
     }
 
     /** Keeps the status current enough for a reader: passes may follow each other much faster, and after the last comes no other. */
@@ -173,14 +194,9 @@ public final class RegionAgent implements AutoCloseable {
 
     /** Before the next round confirms it, so that the status never shows a version that the registry knows to be gone. */
     private void noteServing(AgentTime now) {
-        if (status.filter(shown -> !shown.serving().equals(serving())).isPresent()) {
+        if (status.filter(shown -> !shown.serving().equals(executor.placed().serving())).isPresent()) {
             status = Optional.of(statusNow(now));
         }
-    }
-
-    private List<ActualWeights> serving() {
-        return executor.placed().values().stream().map(LocalState.Placed::actual)
-                .sorted(Comparator.comparing(served -> served.model().value())).toList();
     }
 
     /** Tells the region's node how this agent stands, for the console, unless it did so that short a time ago. */
@@ -204,18 +220,22 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private boolean round(AgentTime now, Set<AgentAction> done) {
-        Optional<RegionView> view = session.view();
-        if (view.isEmpty()) {
+        executor.placed().longestUnread(now).ifPresent(attention::wake);
+        Optional<Attention.Focus> focus = focus();
+        if (focus.isEmpty()) {
             return false;
         }
-        lease.watch(view.get(), session.contact(), now);
-        skipReported(view.get());
+        RegionView view = focus.get().view();
+        Set<ModelName> models = focus.get().models();
+        lease.watch(view, session.contact(), now);
+        skipReported(view);
         analyses.shareWith(lease.agents());
-        learnTraffic(view.get(), now);
-        retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
-        dropUnregistered(view.get(), now);
-        LocalState local = localState();
-        AgentPlan plan = AgentPlan.plan(view.get(), local, now);
+        learnTraffic(focus.get(), now);
+        retries.attempt("reading stored analyses", now, () -> analyses.recall(view));
+        boolean registered = dropUnregistered(focus.get(), now);
+        LocalState local = localState(models);
+        AgentPlan plan = AgentPlan.plan(view, local, now, models);
+        attention.atRest(registered ? plan.resting() : Set.of());
         retries.planned(plan.faults(), now);
         retries.toTell(Stream.concat(plan.actions().stream().map(AgentAction::subject),
                 executor.asked().lanes().stream().map(AgentAction.TELLING::concat)).collect(Collectors.toSet()));
@@ -226,25 +246,31 @@ public final class RegionAgent implements AutoCloseable {
             rolledBack |= back;
             // the rest was planned before the rollback and may move the same canary forward: it is planned anew
             if ((back || !rolledBack) && !outdated(action, local) && done.add(action)) {
-                act(action, view.get(), now);
+                act(action, view, now);
                 acted = true;
             }
         }
         return acted;
     }
 
-    /** Before each plan, which would confirm a version by its name. The first turn takes the users away, the second unloads. */
-    private void dropUnregistered(RegionView view, AgentTime now) {
+    /** Before each plan, which would confirm a version by its name; says whether there was nothing to drop. The first turn takes the users away, the second unloads. */
+    private boolean dropUnregistered(Attention.Focus focus, AgentTime now) {
         for (int turn = 0; turn < 2 && session.contact().linearizable(); turn++) {
-            Unregistered.actions(view, executor.placed(), executor.installations().hosted(), parts.host())
-                    .forEach(action -> act(action, view, now));
+            List<AgentAction> due = Unregistered.actions(focus.view(), executor.placed().all(),
+                    executor.installations().hosted(focus.models()), parts.host());
+            if (due.isEmpty()) {
+                return turn == 0;
+            }
+            due.forEach(action -> act(action, focus.view(), now));
+            expected.again();
         }
+        return false;
     }
 
     /** Whether a move was planned beside a stable version that has left since, and might bring it back. */
     private boolean outdated(AgentAction action, LocalState planned) {
         return action instanceof AgentAction.ApplyTarget move && !planned.actual(move.target().model()).stable()
-                .equals(LocalState.actual(executor.placed(), move.target().model()).stable());
+                .equals(LocalState.actual(executor.placed().all(), move.target().model()).stable());
     }
 
     /** A router that hangs for one model must not keep the traffic of the others from moving. */
@@ -264,18 +290,13 @@ public final class RegionAgent implements AutoCloseable {
         }
     }
 
-    private void learnTraffic(RegionView view, AgentTime now) {
+    private void learnTraffic(Attention.Focus focus, AgentTime now) {
+        RegionView view = focus.view();
         segments.route(view, executor.outbox(), parts.router());
-        parts.router().expect(view.targets().stream()
-                .filter(target -> target.stable().isPresent()
-                        && target.actual().flatMap(ServingTarget.Actual::stable).isPresent())
-                .map(ServingTarget::model).collect(Collectors.toSet()));
-        if (session.contact().linearizable()) {
-            parts.router().awaitOnly(view.targets().stream().map(ServingTarget::model).collect(Collectors.toSet()));
-        }
+        expected.tell(focus, parts.router(), session.contact().linearizable());
         for (ServingTarget target : view.targets()) {
             parts.router().allow(target.model(), RegionSegments.additions(view, target));
-            if (!executor.placed().containsKey(target.model())) {
+            if (!executor.placed().all().containsKey(target.model())) {
                 retries.attempt(RouterReadings.learning(target.model()), now,
                         () -> executor.place(parts.router().actual(target.model()), now));
             }
@@ -287,13 +308,14 @@ public final class RegionAgent implements AutoCloseable {
 
     /** Nobody else steers the router of an agent without a name. */
     private ActualWeights actual(ModelName model) {
-        ActualWeights placed = LocalState.actual(executor.placed(), model);
+        ActualWeights placed = LocalState.actual(executor.placed().all(), model);
         return lease.named() ? executor.readings().counted(placed) : placed;
     }
 
-    private LocalState localState() {
+    private LocalState localState(Set<ModelName> models) {
         Installations versions = executor.installations();
-        return new LocalState(settings.region(), policy.good(), session.contact(), executor.placed(), versions.hosted(),
+        return new LocalState(settings.region(), policy.good(), session.contact(), executor.placed().of(models),
+                versions.hosted(models),
                 versions.unservable(), versions.failing(), versions.unproven(),
                 analyses.states(), executor.outbox(), recovering, executor.blobs(), executor.asked(),
                 executor.rehearsals(),
@@ -305,41 +327,64 @@ public final class RegionAgent implements AutoCloseable {
             return;
         }
         watchedAt = now.nanos();
-        session.view().ifPresent(view -> view.rollouts().stream().filter(
+        focus().ifPresent(seen -> seen.view().rollouts().stream().filter(
                 part -> recovering.containsKey(part.rollout().id()))
                 .forEach(part -> retries.attempt("watching users of model " + part.rollout().model(), now,
                         () -> recovering.computeIfPresent(part.rollout().id(), (id, recovery) -> recovery
                                 .plus(parts.observations().outsideRollouts(part.rollout().model()))))));
     }
 
+    /** The parts of the status for which every model is looked at. */
+    private record Census(long at, Map<ModelName, Double> traffic, List<AgentStatus.Probationer> probations,
+            List<AgentStatus.Split> splits, List<String> troubles) {}
+
+    private Census census(AgentTime now) {
+        Set<ModelName> models = executor.placed().all().keySet();
+        census = census
+                .filter(last -> models.size() > CROWD
+                        && now.since(last.at()).compareTo(CENSUS_PER_MODEL.multipliedBy(models.size())) < 0)
+                .or(() -> Optional.of(new Census(now.nanos(),
+                        models.stream().collect(
+                                Collectors.toUnmodifiableMap(model -> model, parts.observations()::requestsPerSecond)),
+                        List.copyOf(executor.probations().shown()), List.copyOf(executor.splits()),
+                        parts.host().troubles().toList())));
+        return census.orElseThrow();
+    }
+
     private AgentStatus statusNow(AgentTime now) {
-        LocalState local = localState();
+        Census all = census(now);
+        Optional<Attention.Focus> focus = focus();
+        LocalState local = localState(focus.map(Attention.Focus::models).orElse(Set.of()));
         boolean up = local.contact().linearizable();
         var link = new AgentStatus.Link(up, now.since(local.contact().freshAt()).toMillis(),
                 up ? Optional.empty() : session.trouble());
         List<AgentStatus.Analysis> shown = analyses.all().values().stream()
                 .map(analysis -> new AgentStatus.Analysis(
-                        session.view().map(analysis.state()::shown).orElseGet(analysis::state),
+                        focus.map(Attention.Focus::view).map(analysis.state()::shown).orElseGet(analysis::state),
                         local.wentBack(analysis.subject().rollout()),
                         analysis.path(), analysis.metrics(), analysis.differences(),
                         analyses.warnings(analysis).shown(),
                         parts.observations().shares(analysis.subject().model(), analysis.subject().rollout())))
                 .sorted(Comparator.comparing(a -> a.state().rollout())).toList();
         return new AgentStatus(settings.region(), now.wall(), link, session.view().map(RegionView::index).orElse(0L),
-                journalState(local, now), serving(),
-                local.placed().keySet().stream()
-                        .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
+                journalState(local, now), executor.placed().serving(),
+                all.traffic(),
                 shown, policy.faults(),
                 Stream.of(retries.all().stream(), executor.installations().unserved(), executor.readings().troubles(),
-                        astray(local), segments.troubles(), lease.troubles(policy.good()), parts.host().troubles())
+                        astray(local), segments.troubles(), lease.troubles(policy.good()), all.troubles().stream())
                         .flatMap(sentences -> sentences).toList(),
-                lease.shown(now), parts.signer().publicKey(), executor.probations(),
-                executor.installations().loading(), executor.splits());
+                lease.shown(now), parts.signer().publicKey(), all.probations(),
+                executor.installations().loading(), all.splits());
     }
 
     private Stream<String> astray(LocalState local) {
-        return session.view().stream().flatMap(view -> local.placed().values().stream()
-                .flatMap(placed -> RouterReadings.astray(view, placed.actual()).stream())).sorted();
+        return focus().map(seen -> seen.view().targets().stream()
+                .collect(Collectors.toMap(ServingTarget::model, target -> target))).stream()
+                .flatMap(targets -> local.placed().entrySet().stream()
+                        .flatMap(placed -> RouterReadings
+                                .astray(Optional.ofNullable(targets.get(placed.getKey())), placed.getValue().actual())
+                                .stream()))
+                .sorted();
     }
 
     private AgentStatus.JournalState journalState(LocalState local, AgentTime now) {

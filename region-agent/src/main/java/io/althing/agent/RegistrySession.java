@@ -50,6 +50,8 @@ final class RegistrySession {
     private final Map<Freshness, Long> asked = new EnumMap<>(Freshness.class);
     private final Set<Freshness> wanted = EnumSet.allOf(Freshness.class);
     private long lastAsked;
+    /** How often the quorum is asked. */
+    private Duration pace;
     /** Whether the agent wrote something that a view on its way may show already. */
     private boolean written;
     private Optional<String> trouble = Optional.of("the registry was not heard yet");
@@ -59,6 +61,7 @@ final class RegistrySession {
         this.link = link;
         this.inbox = inbox;
         this.refresh = refresh;
+        this.pace = refresh;
         this.contact = new LocalState.Contact(start.nanos(), false, 0);
         this.lastAsked = start.nanos();
         this.started = start.nanos();
@@ -81,7 +84,7 @@ final class RegistrySession {
         if (unanswered && view().isEmpty() && now.since(started).compareTo(FIRST_ANSWER) >= 0) {
             withoutNode();
         }
-        if (now.since(lastAsked).compareTo(atRest ? refresh.multipliedBy(AT_REST) : pace()) >= 0) {
+        if (now.since(lastAsked).compareTo(atRest && unused() ? refresh.multipliedBy(AT_REST) : pace) >= 0) {
             wanted.add(Freshness.LINEARIZABLE);
         }
         if (written && free(Freshness.LOCAL, now)) {
@@ -108,7 +111,12 @@ final class RegistrySession {
         }
     }
 
-    /** How often the quorum is asked: several times within the shortest time for which a canary may run without one. */
+    /** A region that has had a rollout keeps its view fresh, so that a rollback to another stable version need not wait for the quorum. */
+    private boolean unused() {
+        return view.filter(seen -> seen.rollouts().isEmpty()).isPresent();
+    }
+
+    /** Several times within the shortest time for which a canary may run without one. */
     private Duration pace() {
         return view.stream().flatMap(seen -> seen.rollouts().stream())
                 .filter(part -> !part.rollout().state().ended() && part.rollout().state() != Rollout.State.ROLLED_BACK
@@ -143,6 +151,7 @@ final class RegistrySession {
             if (view.filter(v -> v.index() > accepted.value().index()).isEmpty()) {
                 view = Optional.of(accepted.value());
                 kept = Optional.empty();
+                pace = pace();
             }
         } else if (linearizable) {
             lost(answer.words());

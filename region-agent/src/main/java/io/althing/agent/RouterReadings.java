@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.TargetPlan;
 import io.althing.registry.CanaryShare;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
@@ -201,14 +202,18 @@ final class RouterReadings {
 
     /** Says so if the router serves a version beyond the target that the region has confirmed: the registry believes that nobody gets it. */
     static Optional<String> astray(RegionView view, ActualWeights served) {
-        if (view.targets().stream().noneMatch(target -> target.model().equals(served.model()))) {
+        return astray(view.targets().stream().filter(target -> target.model().equals(served.model())).findFirst(),
+                served);
+    }
+
+    /** @param meant the model's target, if it has one */
+    static Optional<String> astray(Optional<ServingTarget> meant, ActualWeights served) {
+        if (meant.isEmpty()) {
             return served.stable().map(version -> "the router serves " + served.model() + " " + version
                     + ", which the restored registry lacks in this region: no rollback reaches it. Stop it at the router, or "
                     + "roll it out again");
         }
-        return view.targets().stream()
-                .filter(target -> target.model().equals(served.model()) && target.confirmed()
-                        && target.index() >= served.index())
+        return meant.stream().filter(target -> target.confirmed() && target.index() >= served.index())
                 .flatMap(target -> Stream
                         .concat(served.stable().stream(), served.canary().map(CanaryShare::version).stream())
                         .filter(version -> !target.names(version))

@@ -8,7 +8,8 @@ import java.util.Set;
  * for a vote on the next policy set, so they are forgotten when the log's index leaps. To forget them at another time costs only repeated requests.
  */
 final class SettledRequests {
-    static final int MOST = 1024;
+    /** Several for each of thousands of models that roll out at once. */
+    static final int MOST = 16_384;
     /** A restore continues at 100,000 times the Unix time. */
     private static final long LEAP = 100_000;
 

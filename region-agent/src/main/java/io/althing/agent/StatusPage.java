@@ -11,10 +11,16 @@ import io.althing.canary.Level;
 import io.althing.canary.metric.ArmCounts;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.policy.MetricRule;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.SplitState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -42,21 +48,28 @@ import java.util.stream.IntStream;
 public final class StatusPage {
     private static final double LEAST_NATS = -1e9;
     private static final int MOST_POINTS = 2000;
+    private static final int MOST_MODELS = 1000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private StatusPage() {}
 
     /** The page's text. */
     public static String json(AgentStatus status) {
-        return json(status, Integer.MAX_VALUE);
+        return json(status, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** The page for the region's node, which takes 1 MiB: many analyses share the points of their charts. */
+    /** The page for the region's node, which takes 1 MiB: many analyses share the points of their charts, and of many models the quietest are left out. */
     static String forNode(AgentStatus status) {
-        return json(status, Math.max(2, MOST_POINTS / Math.max(1, status.analyses().size())));
+        return json(status, Math.max(2, MOST_POINTS / Math.max(1, status.analyses().size())), MOST_MODELS);
     }
 
-    private static String json(AgentStatus status, int points) {
+    private static <T> List<T> most(List<T> all, int most, ToDoubleFunction<T> news) {
+        return all.size() <= most
+                ? all
+                : all.stream().sorted(Comparator.comparingDouble(news).reversed()).limit(most).toList();
+    }
+
+    private static String json(AgentStatus status, int points, int models) {
         ObjectNode page = JSON.createObjectNode();
         page.put("region", status.region().value()).put("at", status.at().toString()).put("index", status.index());
         status.member().ifPresent(member -> page.put("name", member.name()).put("role", word(member.role())));
@@ -69,17 +82,26 @@ public final class StatusPage {
                 .put("waiting", journal.waiting()).put("oldestWaitingMillis", journal.oldestWaitingMillis())
                 .put("unwritten", journal.unwritten());
         ArrayNode serving = page.putArray("serving");
-        status.serving().forEach(actual -> serving(serving.addObject(), actual).put("requestsPerSecond",
-                status.traffic().getOrDefault(actual.model(), 0.0)));
+        Set<ModelName> judged = status.analyses().stream().map(analysis -> analysis.state().model())
+                .collect(Collectors.toSet());
+        most(status.serving(), models,
+                actual -> judged.contains(actual.model())
+                        ? Double.MAX_VALUE
+                        : status.traffic().getOrDefault(actual.model(), 0.0))
+                .forEach(actual -> serving(serving.addObject(), actual).put("requestsPerSecond",
+                        status.traffic().getOrDefault(actual.model(), 0.0)));
         ArrayNode analyses = page.putArray("analyses");
         status.analyses().forEach(analysis -> analysis(analyses.addObject(), analysis, points));
         ArrayNode probations = page.putArray("probations");
-        status.probations().forEach(version -> probation(probations.addObject(), version));
+        most(status.probations(), models, own -> (double) own.rescued())
+                .forEach(version -> probation(probations.addObject(), version));
         ArrayNode loading = page.putArray("loading");
-        status.loading().forEach(version -> loading.addObject().put("model", version.model().value())
-                .put("version", version.version().value()).put("seconds", version.elapsed().toSeconds()));
+        most(status.loading(), models, own -> (double) own.elapsed().toMillis())
+                .forEach(version -> loading.addObject().put("model", version.model().value())
+                        .put("version", version.version().value()).put("seconds", version.elapsed().toSeconds()));
         ArrayNode splits = page.putArray("splits");
-        status.splits().forEach(split -> split(splits.addObject(), split));
+        most(status.splits(), models, own -> own.state().equals(SplitState.SEEN) ? 0 : 1)
+                .forEach(split -> split(splits.addObject(), split));
         ArrayNode faults = page.putArray("policyFaults");
         status.policyFaults().forEach(faults::add);
         ArrayNode troubles = page.putArray("troubles");

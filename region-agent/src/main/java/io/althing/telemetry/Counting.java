@@ -185,7 +185,7 @@ final class Counting implements TrafficObserver.ArmObserver {
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };
         if (meeting == StepUnits.Meeting.NEW) {
-            if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(true)
+            if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(false)
                     && !request.metrics().crowded()) {
                 counters.took(request.worked());
             }

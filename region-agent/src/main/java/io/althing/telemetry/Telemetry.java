@@ -58,6 +58,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
     /** When each model's latest step or recovery began. */
     private final Map<ModelName, Long> began = new ConcurrentHashMap<>();
 
+    private int dividedAmong = 1;
     private volatile Optional<Watches> lasting = Optional.empty();
 
     private record Trial(ModelName model, RolloutId rollout) {}
@@ -73,10 +74,10 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
 
     /** Gives a model's labels another window, from now on; requests not judged yet are forgotten. The same settings change nothing. */
     public void labels(ModelName model, FeedbackJoin.Settings settings) {
-        joins.compute(model, (name, join) -> join != null && join.settings().equals(settings)
+        FeedbackJoin own = joins.compute(model, (name, join) -> join != null && join.settings().equals(settings)
                 ? join
                 : new FeedbackJoin(settings));
-        divideCapacity();
+        divideCapacity(own);
     }
 
     /** Of a model's business metrics, only these are counted from now on. */
@@ -330,7 +331,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
         return seen == null ? List.of() : seen.drain();
     }
 
-    /** What stable showed outside any rollout since the last call; during a {@link #watch}, what that counted. */
+    /** What stable showed outside any rollout since the last call, without its latencies; during a {@link #watch}, what that counted. */
     public ArmWindow drainOutsideRollouts(ModelName model) {
         ArmWindow requests = drain(model, Optional.empty(), Cohorts::drain).stable();
         return watchOf(model).map(RecoveryWatch::drain).orElse(requests);
@@ -392,14 +393,19 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
         FeedbackJoin join = joins.get(model);
         if (join == null) {
             join = joins.computeIfAbsent(model, name -> new FeedbackJoin(standard));
-            divideCapacity();
+            divideCapacity(join);
         }
         return join;
     }
 
-    private synchronized void divideCapacity() {
-        List<FeedbackJoin> all = List.copyOf(joins.values());
-        all.forEach(join -> join.shareWith(all.size()));
+    /** Among hundreds of models, one more seldom changes the others' parts. */
+    private synchronized void divideCapacity(FeedbackJoin added) {
+        int models = joins.size();
+        added.shareWith(models);
+        if (standard.capacity() / models != standard.capacity() / dividedAmong) {
+            dividedAmong = models;
+            joins.values().forEach(join -> join.shareWith(models));
+        }
     }
 
     EarlyFeedback early(ModelName model) {

@@ -5,6 +5,7 @@ import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.oip.LabelMatch;
 import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.meter.Series;
 import io.althing.watch.VersionWatch;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,20 +20,22 @@ public final class WatchedVersion {
     private static final double MICROS = 1e3;
 
     private final VersionWatch watch;
-    private final Counter right;
-    private final Counter wrong;
+    private final Series right;
+    private final Series wrong;
     private final OldRequests old = new OldRequests();
     /** Requests are sampled only once a label has come that found none. */
     private boolean sampling;
+    private Runnable news = () -> {};
     private volatile boolean sated;
     private volatile long lastRequest;
 
-    WatchedVersion(ModelName model, VersionId version, VersionWatch watch, MeterRegistry meters) {
+    /** @param models how many are watched */
+    WatchedVersion(ModelName model, VersionId version, VersionWatch watch, MeterRegistry meters, int models) {
         this.watch = watch;
-        Function<String, Counter> labels = result -> Counter.builder("althing.labels")
+        Function<String, Series> labels = result -> new Series(models, () -> Counter.builder("althing.labels")
                 .tags("model", model.value(), "version", version.value(), "result", result)
                 .description("Labels, by whether the prediction was right or wrong. Labels: model, version, result.")
-                .register(meters);
+                .register(meters));
         this.right = labels.apply("right");
         this.wrong = labels.apply("wrong");
     }
@@ -43,6 +46,7 @@ public final class WatchedVersion {
 
     synchronized void request(RequestOutcome request, long now) {
         lastRequest = now;
+        news.run();
         watch.request(request.unit(), request.counts() ? request.failed() : unanswered(request),
                 request.worked() / NANOS, request.prediction(), now);
         sated = watch.sated();
@@ -67,6 +71,7 @@ public final class WatchedVersion {
         Map<Double, Long> latencies = seen.latencies().stream()
                 .collect(Collectors.toMap(each -> each.micros() / MICROS, ArmWindow.LatencyCount::count, Long::sum));
         watch.requests(seen.requests(), seen.errors(), latencies, now);
+        news.run();
     }
 
     /** When the agent itself last counted a request, in milliseconds since the epoch. */
@@ -79,6 +84,7 @@ public final class WatchedVersion {
         if (match != LabelMatch.INCOMPARABLE) {
             (match == LabelMatch.RIGHT ? right : wrong).increment();
             watch.label(request.user(), match == LabelMatch.WRONG, request.asked(), now);
+            news.run();
         }
     }
 
@@ -86,6 +92,11 @@ public final class WatchedVersion {
     synchronized Optional<OldRequests.Request> old(String id, boolean needed) {
         sampling |= needed;
         return old.take(id);
+    }
+
+    /** @param then is called whenever something is counted, on any thread */
+    public synchronized void onNews(Runnable then) {
+        news = then;
     }
 
     /** Uses the watch while nobody else does. */
@@ -96,7 +107,7 @@ public final class WatchedVersion {
     }
 
     void remove(MeterRegistry meters) {
-        meters.remove(right);
-        meters.remove(wrong);
+        right.remove(meters);
+        wrong.remove(meters);
     }
 }

@@ -56,7 +56,9 @@ public final class Watches implements TrafficObserver {
         Map<VersionId, Followed> next = new HashMap<>(before);
         next.keySet().retainAll(versions);
         versions.forEach(version -> next.computeIfAbsent(version, _ -> new Followed(
-                new WatchedVersion(model, version, begin.apply(version), meters), new ConcurrentHashMap<>())));
+                new WatchedVersion(model, version, begin.apply(version), meters,
+                        models.size() + (before.isEmpty() ? 1 : 0)),
+                new ConcurrentHashMap<>())));
         models.compute(model, (_, _) -> next.isEmpty() ? null : Map.copyOf(next));
         before.entrySet().stream().filter(gone -> !versions.contains(gone.getKey()))
                 .forEach(gone -> gone.getValue().watched().remove(meters));

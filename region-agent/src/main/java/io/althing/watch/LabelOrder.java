@@ -82,7 +82,7 @@ final class LabelOrder {
      * @param window the least age at which a request is judged
      */
     List<Label> due(long window, long now) {
-        if (waiting.isEmpty() && halvings == 0) {
+        if (idle()) {
             return List.of();
         }
         long age = Math.max(window, Math.max(usualAge(agesOfRight), usualAge(agesOfWrong)));
@@ -97,6 +97,10 @@ final class LabelOrder {
             widened = now;
         }
         return due;
+    }
+
+    boolean idle() {
+        return waiting.isEmpty() && halvings == 0;
     }
 
     /** The age by which nearly all of the recent labels had come. */

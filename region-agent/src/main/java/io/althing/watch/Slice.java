@@ -89,7 +89,12 @@ final class Slice {
 
     /** A clock that was set back ends a slice, too. */
     boolean over(long now) {
-        return now < began || now - began >= (requests >= FEW ? SHORTEST : LONGEST);
+        return now < began || now >= end();
+    }
+
+    /** Unless more requests come. */
+    long end() {
+        return began + (requests >= FEW ? SHORTEST : LONGEST);
     }
 
     Share errors() {

@@ -126,6 +126,14 @@ public final class VersionWatch {
         return true;
     }
 
+    /** The time before which {@link #check} has nothing to do, unless more is counted or the clock is set back. */
+    public long due() {
+        if (!labels.idle()) {
+            return 0;
+        }
+        return slice == null ? Long.MAX_VALUE : slice.end();
+    }
+
     /**
      * What a slice shows of a metric's signals.
      *

@@ -161,7 +161,7 @@ public final class FakeLink implements RegistryLink {
                 vote.votes(), vote.rules(), Optional.empty())).toList();
         return new RegionView(view.region(), view.clusterId(), view.index(), view.agreedMillis(), view.policySet(),
                 view.targets(), view.rollouts(), votes, view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back(), view.reports(), view.segments(), view.files());
+                view.back(), view.reports(), view.segments(), view.files(), view.changes());
     }
 
     private <T> T read(Function<RegistryState, T> query) {

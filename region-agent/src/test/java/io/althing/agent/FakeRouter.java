@@ -15,6 +15,7 @@ import io.althing.serving.route.SplitState;
 import io.althing.serving.route.TrafficRouter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,8 @@ final class FakeRouter implements TrafficRouter {
     Optional<Set<ModelName>> awaited = Optional.empty();
     List<ArmOverride> testers = List.of();
     IoSchema allowed = IoSchema.EMPTY;
+    /** The models that were told their additions, as each is before its plan. */
+    final Set<ModelName> planned = new HashSet<>();
     List<Segment> segments = List.of();
     /** Whether it is a gateway, which can fall back. */
     boolean fallsBack;
@@ -201,5 +204,6 @@ final class FakeRouter implements TrafficRouter {
     @Override
     public void allow(ModelName model, IoSchema additions) {
         allowed = additions;
+        planned.add(model);
     }
 }

@@ -2,6 +2,7 @@ package io.althing.controller;
 
 import io.althing.planner.Plan;
 import io.althing.planner.RolloutPlanner;
+import io.althing.planner.RunningRollouts;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Proposal;
 import io.althing.store.Consistency;
@@ -9,7 +10,6 @@ import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,14 +17,16 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a controller does whenever it is woken: plan, and carry the plan out, one command after the other's answer. Every command goes
+ * What a controller does whenever it is woken: plan, and carry the plan out, one command after the other's answer; in a long plan, the later ones together. Every command goes
  * into the log only in the term in which the plan was made, so a leader that was replaced cannot act on what it last knew.
  *
  * <p>Nothing blocks; a turn goes on wherever the store completes its futures. The caller takes one turn at a time and cancels the one
@@ -33,10 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class ControllerTurn {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerTurn.class);
 
+    /** Hundreds of rollouts must not wait for a commit each. */
+    private static final int ONE_BY_ONE = 8;
+
     private final RegistryStore store;
     private final RolloutPlanner planner;
     private final ControllerSettings settings;
     private final Ticker ticker;
+    private final RunningRollouts running = new RunningRollouts();
     /** What was said to wait, by subject and rule. */
     private volatile Set<String> waiting = Set.of();
     private final AtomicLong moves = new AtomicLong();
@@ -76,7 +82,8 @@ public final class ControllerTurn {
         }
         var turn = new CompletableFuture<Void>();
         CompletableFuture<Void> _ = store
-                .read(new Consistency.Local(), state -> planner.plan(state, settings.clock().instant()))
+                .read(new Consistency.Local(),
+                        state -> planner.plan(state, running.in(state), settings.clock().instant()))
                 .thenCompose(read -> {
                     boolean rests = read.value().due().isEmpty() && !read.value().clock() && !read.value().watch();
                     restingAt = rests ? before : -1;
@@ -93,15 +100,18 @@ public final class ControllerTurn {
 
     /** @param at the index the plan was made at: what was refused then is asked anew, not answered as before, once things have moved on */
     private CompletableFuture<Void> carryOut(CompletableFuture<Void> turn, Plan plan, StoreStatus status, long at) {
-        var refused = new ArrayList<Plan.Reason>();
+        var refused = new ConcurrentLinkedQueue<Plan.Reason>();
+        Function<Plan.Due, CompletableFuture<Void>> ask = due -> propose(turn,
+                new Plan.Due(due.requestId() + "/" + at, due.command()), status).exceptionally(failure -> {
+                    refused.add(notAdmitted(due, failure));
+                    return null;
+                });
         CompletableFuture<Void> done = stamp(turn, plan, status);
-        for (Plan.Due due : plan.due()) {
-            var asked = new Plan.Due(due.requestId() + "/" + at, due.command());
-            done = done.thenCompose(before -> propose(turn, asked, status).exceptionally(failure -> {
-                refused.add(notAdmitted(due, failure));
-                return null;
-            }));
+        for (Plan.Due due : plan.due().stream().limit(ONE_BY_ONE).toList()) {
+            done = done.thenCompose(before -> ask.apply(due));
         }
+        done = done.thenCompose(before -> CompletableFuture
+                .allOf(plan.due().stream().skip(ONE_BY_ONE).map(ask).toArray(CompletableFuture[]::new)));
         return done.thenCompose(before -> {
             tell(Stream.concat(plan.reasons().stream(), refused.stream()).toList());
             return tick(turn, plan.clock() || refused.size() < plan.due().size(), status);

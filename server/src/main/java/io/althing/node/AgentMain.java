@@ -96,6 +96,8 @@ public final class AgentMain implements AutoCloseable {
 
     /** Many model servers close idle connections after 5 s, and a request that is on its way then is lost. */
     private static final String IDLE_SECONDS = "4";
+    /** The connections to a node that are used again: as many as the link has requests on their way while many models change. */
+    private static final String TO_NODE = "40";
 
     private final CloseStack closeStack = new CloseStack();
 
@@ -103,6 +105,7 @@ public final class AgentMain implements AutoCloseable {
             throws ConfigException, PortException, OtherBuildException, IOException, JournalDamagedException {
         // read by the JDK when the first client is made
         System.setProperty("jdk.httpclient.keepalive.timeout", IDLE_SECONDS);
+        System.setProperty("http.maxConnections", TO_NODE);
         DataFormat format = DataFormat.of(config.data(), DataFormat.AGENT);
         DataOwner.requireForAgent(config.data());
         StartupChecks.requireCipherSuites();
@@ -144,7 +147,9 @@ public final class AgentMain implements AutoCloseable {
         var pool = closeStack.push(new AgentPool(config, telemetry, watches, signer, vertx));
         var runners = closeStack.push(new Runners(data.resolve("servers")));
         runners.limit(config.totalModelBytes());
-        TrafficObserver observer = pool.observer().and(new TrafficMeters(meters));
+        var traffic = new TrafficMeters(meters);
+        vertx.setPeriodic(TrafficMeters.REVIEWS.toMillis(), _ -> Thread.startVirtualThread(traffic::review));
+        TrafficObserver observer = pool.observer().and(traffic);
         var gateway = closeStack.push(new Gateway(
                 gateway(config, revoked),
                 new GatewayParts(vertx,

@@ -3,6 +3,7 @@ package io.althing.node;
 import io.althing.node.config.AgentConfig;
 import io.althing.node.process.ConfigException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,8 @@ public final class BackendWatch implements AutoCloseable {
     /** In how many pulses the loaded versions are moved. */
     private final AtomicInteger due = new AtomicInteger(NEVER);
     private AgentConfig used;
+    /** The file when it was last found to be wholly in use. */
+    private Optional<ByteBuffer> inUse = Optional.empty();
     private volatile Optional<String> fault = Optional.empty();
 
     /** Puts a configuration's entries to use, or none of them. */
@@ -51,7 +54,7 @@ public final class BackendWatch implements AutoCloseable {
      */
     void start(Path file, BooleanSupplier move) {
         if (Files.isRegularFile(file)) {
-            every(() -> read(file));
+            every(() -> readIfChanged(file));
             every(() -> moveIfDue(move));
         }
     }
@@ -64,6 +67,22 @@ public final class BackendWatch implements AutoCloseable {
                 LOG.error("following the configuration failed; it goes on in a moment. Please report this", e);
             }
         }, PULSE.toMillis(), PULSE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void readIfChanged(Path file) {
+        Optional<ByteBuffer> now = content(file);
+        if (now.isEmpty() || !now.equals(inUse)) {
+            read(file);
+            inUse = now.filter(before -> fault.isEmpty() && content(file).equals(now));
+        }
+    }
+
+    private static Optional<ByteBuffer> content(Path file) {
+        try {
+            return Optional.of(ByteBuffer.wrap(Files.readAllBytes(file)));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     public void read(Path file) {

@@ -21,6 +21,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.ViewFeed;
 import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Region;
 import io.althing.resource.paging.Pages;
@@ -32,12 +33,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Regions, what they serve, and what their agents act upon. */
 public final class RegionResource implements Resource {
     private static final Map<String, Json> NO_REASON = Map.of("reason", Json.string(""));
 
     private final ApiContext api;
+    private final Map<Region, ViewFeed> feeds = new ConcurrentHashMap<>();
 
     public RegionResource(ApiContext api) {
         this.api = api;
@@ -158,19 +162,20 @@ public final class RegionResource implements Resource {
 
     private Future<Answer> view(Call call) {
         Region region = call.path("region", Region::new);
-        return call.read(state -> state.get(Table.REGIONS, region.value()).map(r -> RegionView.of(state, region, 0)))
+        Optional<String> cursors = call.header("Althing-Changes-After");
+        return call.read(state -> state.get(Table.REGIONS, region.value())
+                .map(_ -> cursors.flatMap(known -> feed(region).after(state, known))
+                        .orElseGet(() -> RegionView.of(state, region, 0))))
                 .map(read -> {
                     RegionView view = read.value()
                             .orElseThrow(() -> Problems.notFound("region", region.value()).asException());
-                    return call.answer(read, call.wire().json(at(view, read.index())));
+                    return call.answer(read, call.wire().json(view.at(Math.max(view.index(), read.index()))));
                 });
     }
 
-    private static RegionView at(RegionView view, long index) {
-        return new RegionView(view.region(), view.clusterId(), index, view.agreedMillis(), view.policySet(),
-                view.targets(),
-                view.rollouts(), view.rollbackVotes(), view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back(), view.reports(), view.segments(), view.files());
+    private ViewFeed feed(Region region) {
+        return feeds.computeIfAbsent(region,
+                _ -> new ViewFeed(UUID.randomUUID().toString(), region, ViewFeed.USUAL_PAGE));
     }
 
     private static Future<Answer> report(Call call, Command command, String key) {

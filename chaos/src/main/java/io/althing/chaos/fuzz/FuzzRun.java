@@ -76,6 +76,15 @@ final class FuzzRun {
         return findings;
     }
 
+    /** The log so far. */
+    List<Sent> sent() {
+        return sent;
+    }
+
+    Seals seals() {
+        return seals;
+    }
+
     /** What was asked in vain. */
     Set<Sent> refused() {
         return refused;

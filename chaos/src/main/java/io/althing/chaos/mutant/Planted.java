@@ -270,7 +270,7 @@ public final class Planted {
     }
 
     /** No region is awaited. */
-    public static List<Region> noRegions(RegistryState state) {
+    public static List<Region> noRegions(RegistryState state, List<Rollout> latest) {
         return List.of();
     }
 }

@@ -58,7 +58,8 @@ final class RegionBugs {
                         "io.althing.agent.plan.ReportPlan", woven("next", Advices.Empty.class), new Where.Lives()),
                 new Mutant("plans-without-the-silent", "the controller does not notice silence",
                         "io.althing.planner.RolloutPlanner",
-                        instead("plan", RULES + "gate.Silence", "awaited", planted("noRegions", RegistryState.class)),
+                        instead("plan", RULES + "gate.Silence", "awaited",
+                                planted("noRegions", RegistryState.class, List.class)),
                         new Where.Lives()));
     }
 

@@ -32,6 +32,7 @@ public final class AsyncFenceStore implements FenceStore, AutoCloseable {
     private final FenceStore disk;
     private final LongSupplier nanos;
     private final Executor later;
+    /** Those that the disk may lack. */
     private final Map<ModelName, Write> latest = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     private volatile long busySince;
@@ -110,6 +111,7 @@ public final class AsyncFenceStore implements FenceStore, AutoCloseable {
     }
 
     private synchronized List<Fence> waiting() {
+        latest.values().removeIf(write -> write.end().isDone() && onDisk(write.fence()));
         return latest.values().stream().map(Write::fence).filter(fence -> !onDisk(fence)).toList();
     }
 

@@ -3,6 +3,7 @@ package io.althing.serving.route;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ public final class Fenced {
     /** How long a canary that grows waits for it; rollbacks wait behind that. */
     private static final Duration PATIENCE_TO_WIDEN = Duration.ofSeconds(2);
 
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     private final FenceStore store;
     private final UnaryOperator<ActualWeights> act;
     private final Map<ModelName, ActualWeights> routes = new HashMap<>();
@@ -167,7 +169,7 @@ public final class Fenced {
                 ? result.stable()
                 : store.find(result.model()).flatMap(FenceStore.Fence::stable).or(result::stable);
         try {
-            if (!store.remember(fence(result.model(), result.index(), stable), PATIENCE)) {
+            if (!store.remember(fence(result.model(), result.index(), stable), PATIENCE) && warnings.says("slow")) {
                 LOG.warn("the traffic of model {} was changed, but the disk has yet to take index {}; check the disk",
                         result.model(), result.index());
             }

@@ -13,6 +13,7 @@ public final class OnProbation {
     /** Spares the requests of a version that answers the lock. */
     private volatile boolean draws;
     private volatile long rescued;
+    private volatile Runnable firstRescue = () -> {};
 
     /**
      * A request that is under way.
@@ -69,7 +70,17 @@ public final class OnProbation {
     private synchronized void ends(Request request, ProbationEvidence.Result result) {
         evidence.ends(request.user(), request.drawn(), result);
         draws = evidence.draws();
-        rescued += result == ProbationEvidence.Result.RESCUED ? 1 : 0;
+        if (result == ProbationEvidence.Result.RESCUED) {
+            rescued += 1;
+            if (rescued == 1) {
+                firstRescue.run();
+            }
+        }
+    }
+
+    /** Nothing is drawn before the first failed request that the previous version answers, so the evidence stays as it is until this is called, on any thread. */
+    public void onFirstRescue(Runnable then) {
+        firstRescue = then;
     }
 
     /** How many failed requests the previous version has answered since the agent started. */

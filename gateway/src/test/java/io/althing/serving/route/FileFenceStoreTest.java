@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +35,34 @@ class FileFenceStoreTest {
         assertThat(again.all()).containsExactlyInAnyOrder(SERVING, DISABLED);
         assertThat(again.find(SERVING.model())).contains(SERVING);
         assertThat(again.find(new ModelName("other"))).isEmpty();
+    }
+
+    @Test
+    void among_many_models_a_change_is_appended_and_a_part_of_its_line_counts_for_nothing(@TempDir Path directory)
+            throws IOException {
+        Path file = directory.resolve("fences");
+        FileFenceStore store = FileFenceStore.open(file);
+        store.rememberAll(IntStream.range(0, 100)
+                .mapToObj(i -> new FenceStore.Fence(new ModelName("m" + i), i, Optional.empty())).toList());
+        store.remember(DISABLED);
+        byte[] before = Files.readAllBytes(file);
+        List<FenceStore.Fence> earlier = store.all();
+        store.remember(SERVING);
+        byte[] after = Files.readAllBytes(file);
+
+        assertThat(after).startsWith(before);
+        assertThat(FileFenceStore.open(file).all()).isEqualTo(store.all());
+        for (int length = before.length; length < after.length - 1; length += 7) {
+            for (int size : new int[]{length, after.length}) {
+                Files.write(file, Arrays.copyOf(Arrays.copyOf(after, length), size));
+                FileFenceStore again = FileFenceStore.open(file);
+                assertThat(again.all()).isEqualTo(earlier);
+                again.remember(SERVING);
+                assertThat(FileFenceStore.open(file).all()).isEqualTo(store.all());
+            }
+        }
+        Files.writeString(file, new String(before, StandardCharsets.UTF_8) + "{\"dig\n{}\n");
+        assertThatThrownBy(() -> FileFenceStore.open(file)).isInstanceOf(FileFenceStore.Damaged.class);
     }
 
     @Test

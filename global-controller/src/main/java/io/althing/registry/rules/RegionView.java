@@ -1,7 +1,6 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Clock;
-import io.althing.registry.Freeze;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegisteredFiles;
@@ -12,7 +11,6 @@ import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
-import io.althing.registry.Wait;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
@@ -21,28 +19,20 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.region.JournalMark;
 import io.althing.registry.region.RegionAgents;
-import io.althing.registry.rules.gate.Freezes;
-import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.core.PerModel;
 import io.althing.registry.rules.gate.Silence;
-import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.rollback.RollbackVoteDecisions;
-import io.althing.registry.rules.rollback.Withdrawals;
-import io.althing.registry.rules.rollout.Findings;
-import io.althing.registry.rules.standing.Copies;
-import io.althing.registry.rules.standing.Dependencies;
-import io.althing.registry.rules.standing.RollbackTarget;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
-import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -60,13 +50,14 @@ import java.util.TreeMap;
  * @param reports what the registry has heard of the region
  * @param segments those whose models have a target in the region, in the order in which a gateway tries them
  * @param files of the versions that the targets and {@code back} name
+ * @param changes present if the view has only some models, for a reader that has the others
  */
 public record RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
         List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
         SortedMap<ModelName, VersionId> back, Reports reports, List<SegmentView> segments,
-        List<RegisteredFiles> files) {
+        List<RegisteredFiles> files, Optional<Changes> changes) {
     public RegionView {
         targets = List.copyOf(targets);
         rollouts = List.copyOf(rollouts);
@@ -74,7 +65,15 @@ public record RegionView(Region region, String clusterId, long index, long agree
         proposed = List.copyOf(proposed);
         segments = List.copyOf(segments);
         files = List.copyOf(files);
-        back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
+        back = fixed(back);
+    }
+
+    /** One that is fixed already is shared, like the lists. */
+    @SuppressWarnings("ReferenceEquality")
+    private static <K, V> SortedMap<K, V> fixed(SortedMap<K, V> map) {
+        return Collections.unmodifiableSortedMap(map) == map
+                ? map
+                : Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 
     /** A view without reports, segments and files. */
@@ -85,7 +84,20 @@ public record RegionView(Region region, String clusterId, long index, long agree
         this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
                 file, global, back,
                 new Reports(Optional.empty(), List.of(), Optional.empty(), new WatchView(List.of(), List.of())),
-                List.of(), List.of());
+                List.of(), List.of(), Optional.empty());
+    }
+
+    /**
+     * Which part of a {@link ViewFeed} a view is.
+     *
+     * @param after the position after which it begins, and {@code upTo} the last that it has
+     * @param more whether later positions had changes already
+     * @param models those that changed; the region has no more to do with one that the view lacks
+     */
+    public record Changes(String feed, long after, long upTo, boolean more, List<ModelName> models) {
+        public Changes {
+            models = List.copyOf(models);
+        }
     }
 
     /** @param sharedCanary the main model's rollout whose canary has files that the segment serves in the region */
@@ -119,6 +131,10 @@ public record RegionView(Region region, String clusterId, long index, long agree
         public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
             this(rollout, part, policy, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                     Optional.empty());
+        }
+
+        Part under(RegionPolicy equal) {
+            return new Part(rollout, part, equal, again, extendedUntil, frozen, lacking, waivable);
         }
 
         /** Log index of the last change to either: what was refused before it may be accepted after it. */
@@ -157,54 +173,76 @@ public record RegionView(Region region, String clusterId, long index, long agree
 
     /** Reads the view out of the state. */
     public static RegionView of(RegistryState state, Region region, long index) {
+        SortedMap<ModelName, ModelView> models = new TreeMap<>();
+        PerModel.names(state).forEach(model -> models.put(model, ModelView.of(state, region, model)));
+        return head(state, region, index,
+                models.values().stream().flatMap(model -> model.part().stream()).map(Part::rollout).toList())
+                .with(models);
+    }
+
+    /**
+     * The view without any model.
+     *
+     * @param rollouts the region's; those that wait for no region may be left out
+     */
+    static RegionView head(RegistryState state, Region region, long index, List<Rollout> rollouts) {
         PolicyState policies = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
-        List<ServingTarget> targets = state.all(Table.TARGETS, "").stream().filter(t -> t.region().equals(region))
-                .sorted(Comparator.comparing(ServingTarget::model)).toList();
         Optional<PolicySet> candidate = state.get(Table.POLICY_SETS, Table.ordinal(policies.candidate()))
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE);
-        SortedMap<ModelName, VersionId> back = back(state, targets);
         return new RegionView(region, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), index,
-                Clock.of(state).agreedMillis(), policies.active(), targets,
-                parts(state, region), rollbackVotes(state, region),
+                Clock.of(state).agreedMillis(), policies.active(), List.of(), List.of(), rollbackVotes(state, region),
                 candidate, candidate.stream().flatMap(e -> e.files().values().stream())
                         .flatMap(digest -> state.get(Table.PINNED_POLICIES, digest.value()).stream()).toList(),
                 state.get(Table.REGION_POLICIES, region.value()), Policies.global(state, policies.active()),
-                back, new Reports(Silence.heartbeatDue(state, region),
-                        state.all(Table.REPORTED_JOURNALS, region + "/"),
-                        state.get(Table.AGENTS, region.value()), WatchView.of(state, region, targets)),
-                segments(state, targets), WantedFiles.of(state, targets, back));
+                new TreeMap<>(), new Reports(Silence.heartbeatDue(state, region, rollouts),
+                        state.all(Table.REPORTED_JOURNALS, region + "/"), state.get(Table.AGENTS, region.value()),
+                        new WatchView(List.of(), List.of())),
+                List.of(), List.of(), Optional.empty());
     }
 
-    private static List<SegmentView> segments(RegistryState state, List<ServingTarget> targets) {
-        return targets.stream().flatMap(target -> Segment.heldBy(state, target.model())
-                .map(segment -> new SegmentView(segment,
-                        Copies.sharedCanary(state, segment, target.region())))
-                .stream()).toList();
+    /** The same moment under another index. */
+    public RegionView at(long other) {
+        return new RegionView(region, clusterId, other, agreedMillis, policySet, targets, rollouts, rollbackVotes,
+                candidate, proposed, file, global, back, reports, segments, files, changes);
     }
 
-    private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {
-        var back = new TreeMap<ModelName, VersionId>();
-        targets.forEach(target -> target.stable()
-                .flatMap(stable -> Withdrawals.onward(state, target).filter(_ -> Withdrawals.stranded(state, target))
-                        .map(place -> place.rollout().version()).or(() -> RollbackTarget.besideCanary(state, target))
-                        .or(() -> RollbackTarget.of(state, target, stable)))
-                .ifPresent(version -> back.put(target.model(), version)));
-        return back;
+    RegionView as(Changes part) {
+        return new RegionView(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes,
+                candidate, proposed, file, global, back, reports, segments, files, Optional.of(part));
     }
 
-    private static List<Part> parts(RegistryState state, Region region) {
-        Instant now = Clock.of(state).time();
-        return state.all(Table.LATEST_ROLLOUTS, "").stream()
-                .flatMap(latest -> Place.of(state, latest.rollout(), region).stream())
-                .map(place -> new Part(place.rollout(), place.part(), place.policy(),
-                        Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(place)),
-                        InconclusiveDecisions.extendedUntil(state, place, now),
-                        Freezes.holding(state, place.rollout(), place.part(), now).map(Freeze::id),
-                        Optional.of(place).filter(own -> own.part().phase() == RegionRollout.Phase.CANARY)
-                                .flatMap(own -> Dependencies.lacking(state, own)
-                                        .map(what -> new Wait.Lacking(own.at(), what).detail())),
-                        InconclusiveDecisions.current(state, place, now)))
-                .toList();
+    /** The same moment with these models in place of its own. */
+    public RegionView with(SortedMap<ModelName, ModelView> models) {
+        var columns = new ModelColumns();
+        models.forEach(columns::add);
+        return with(columns);
+    }
+
+    RegionView withModelsOf(RegionView other) {
+        return with(ModelColumns.of(other));
+    }
+
+    /** The same moment without the other models. */
+    public RegionView only(Set<ModelName> models) {
+        return with(ModelColumns.of(this).only(models));
+    }
+
+    private RegionView with(ModelColumns models) {
+        return new RegionView(region, clusterId, index, agreedMillis, policySet, models.targets(), models.rollouts(),
+                rollbackVotes, candidate, proposed, file, global, models.back(),
+                new Reports(reports.heartbeat(), reports.journals(), reports.agents(),
+                        new WatchView(models.alarms(), models.terms())),
+                models.segments(), models.files(), Optional.empty());
+    }
+
+    /** What it has of each model. */
+    public SortedMap<ModelName, ModelView> byModel() {
+        return ModelColumns.of(this).byModel();
+    }
+
+    /** The models of which the other view has something else, or nothing. Quick if both share most of their objects. */
+    public Set<ModelName> differences(RegionView other) {
+        return ModelColumns.of(this).differences(ModelColumns.of(other));
     }
 
     private static List<RollbackVoteView> rollbackVotes(RegistryState state, Region region) {

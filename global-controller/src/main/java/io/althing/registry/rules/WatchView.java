@@ -1,16 +1,10 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Alarm;
-import io.althing.registry.RegistryState;
-import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.policy.ModelPolicies;
-import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.ModelName;
-import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -46,15 +40,5 @@ public record WatchView(List<Alarm> alarms, List<Terms> terms) {
                     .filter(rule -> MetricNames.source(rule) == source && rule.mode() != MetricRule.Mode.DRY_RUN)
                     .findFirst();
         }
-    }
-
-    static WatchView of(RegistryState state, Region region, List<ServingTarget> targets) {
-        RegionPolicy file = Policies.region(state,
-                Policies.active(state), region);
-        return new WatchView(
-                state.all(Table.ALARMS, "").stream().filter(alarm -> alarm.region().equals(region)).toList(),
-                targets.stream().map(ServingTarget::model)
-                        .map(model -> Terms.of(model, ModelPolicies.of(state, file, model)))
-                        .filter(terms -> !terms.equals(Terms.usual(terms.model()))).toList());
     }
 }

@@ -2,16 +2,14 @@ package io.althing.store.state;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
+import io.althing.registry.RowStamps;
 import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.values.Hint;
 import io.althing.store.kv.KeyValue;
 import io.althing.store.kv.KeyValueView;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -23,12 +21,8 @@ public final class ReadCache {
     /** Counted for each result, also for an empty one. */
     private static final int OVERHEAD = 128;
 
-    private static final int STAMPS = 1 << 15;
-
     private final DecodedRows rows;
-    /** The index of each group's last change. Groups that share a stamp only cost each other a miss. */
-    private final AtomicLongArray groupChangedAt = new AtomicLongArray(STAMPS);
-    private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
+    private final RowStamps stamps = new RowStamps();
     private final RecentValues<Query, Result> results = new RecentValues<>();
     private final SketchCache sketches = new SketchCache(Runtime.getRuntime().maxMemory() / 8);
 
@@ -47,16 +41,7 @@ public final class ReadCache {
     /** Must be called before the batch that ends at this log index is written. */
     public void changing(String table, String key, long index) {
         sketches.changing(table, key, index);
-        changedAt.put(table, index);
-        groupChangedAt.set(stamp(table, key), index);
-    }
-
-    private static int stamp(String table, String key) {
-        int hash = table.hashCode();
-        for (int i = 0; i < key.length() && key.charAt(i) != '/'; i++) {
-            hash = 31 * hash + key.charAt(i);
-        }
-        return (hash ^ (hash >>> 16)) & (STAMPS - 1);
+        stamps.changing(table, key, index);
     }
 
     /** @param index the snapshot's applied index */
@@ -85,6 +70,11 @@ public final class ReadCache {
             }
 
             @Override
+            public Optional<Stamped> stamped() {
+                return Optional.of(new Stamped(index, stamps));
+            }
+
+            @Override
             public boolean keeps(RowSummary<?, ?> sketching) {
                 return sketches.keeps(sketching);
             }
@@ -100,9 +90,9 @@ public final class ReadCache {
     // a query's kind and table fix the type of its result
     @SuppressWarnings("unchecked")
     private <R> R read(Query query, KeyValueView view, long index, Function<RegistryState, R> load) {
-        long changed = query.kind() == Kind.ROW || query.key().indexOf('/') >= 0
-                ? groupChangedAt.get(stamp(query.table().name(), query.key()))
-                : changedAt.getOrDefault(query.table().name(), 0L);
+        long changed = stamps.at(query.kind() == Kind.ROW
+                ? RowStamps.ofRow(query.table(), query.key())
+                : RowStamps.ofRange(query.table(), query.key()));
         Result known = changed <= index ? results.get(query) : null;
         if (known != null && known.changedAt() == changed) {
             return (R) known.value();

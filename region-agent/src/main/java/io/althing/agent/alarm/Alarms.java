@@ -3,19 +3,22 @@ package io.althing.agent.alarm;
 import io.althing.registry.Alarm;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.rules.ModelView;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.WatchView;
 import io.althing.registry.values.ModelName;
 import io.althing.telemetry.Watches;
+import io.althing.telemetry.meter.Series;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Watches what the region's view says that it serves. For one thread at a time. */
 public final class Alarms {
@@ -23,7 +26,9 @@ public final class Alarms {
     private final WatchFiles files;
     private final MeterRegistry meters;
     private final Predicate<ModelName> judgesProbation;
-    private final Map<ModelName, ModelWatch> models = new HashMap<>();
+    private final Map<ModelName, ModelWatch> models = new LinkedHashMap<>();
+    private Optional<RegionView> followed = Optional.empty();
+    private long checkedAt;
 
     /**
      * @param directory where the watches are kept across restarts
@@ -42,25 +47,35 @@ public final class Alarms {
      * @param now milliseconds since the epoch
      */
     public List<ReportAlarm> check(RegionView view, long now) {
-        WatchView told = view.reports().watch();
-        Map<ModelName, List<Alarm>> known = told.alarms().stream()
-                .collect(Collectors.groupingBy(Alarm::model));
-        Map<ModelName, WatchView.Terms> terms = told.terms().stream()
-                .collect(Collectors.toMap(WatchView.Terms::model, each -> each));
-        List<ServingTarget> served = view.targets().stream()
-                .filter(target -> Alarm.watched(target.stable(), target.canary()).isPresent()).toList();
-        Set<ModelName> names = served.stream().map(ServingTarget::model).collect(Collectors.toSet());
-        models.entrySet().stream().filter(model -> !names.contains(model.getKey()))
-                .forEach(model -> model.getValue().end());
-        models.keySet().retainAll(names);
+        follow(view);
+        if (now < checkedAt) {
+            models.values().forEach(ModelWatch::wake);
+        }
+        checkedAt = now;
         List<ReportAlarm> news = new ArrayList<>();
-        for (ServingTarget target : served) {
-            ModelName model = target.model();
-            news.addAll(models.computeIfAbsent(model, _ -> new ModelWatch(model, watches, files, meters)).check(target,
-                    terms.getOrDefault(model, WatchView.Terms.usual(model)), known.getOrDefault(model, List.of()),
-                    judgesProbation.test(model), now));
+        for (ModelWatch model : models.values()) {
+            model.check(judgesProbation, now, news);
         }
         return news;
+    }
+
+    private void follow(RegionView view) {
+        Set<ModelName> changed = new TreeSet<>(
+                followed.map(view::differences).orElseGet(() -> view.byModel().keySet()));
+        Map<ModelName, ModelView> told = view.only(changed).byModel();
+        for (ModelName model : changed) {
+            ModelView own = told.getOrDefault(model, ModelView.NONE);
+            Optional<ServingTarget> served = own.target()
+                    .filter(target -> Alarm.watched(target.stable(), target.canary()).isPresent());
+            if (served.isEmpty()) {
+                Optional.ofNullable(models.remove(model)).ifPresent(ModelWatch::end);
+                continue;
+            }
+            boolean few = view.targets().size() <= Series.FEW_MODELS;
+            models.computeIfAbsent(model, _ -> new ModelWatch(model, watches, files, meters, few)).follow(served.get(),
+                    own.terms().orElseGet(() -> WatchView.Terms.usual(model)), own.alarms());
+        }
+        followed = Optional.of(view);
     }
 
     /** Stores what has changed, as before a stop. */

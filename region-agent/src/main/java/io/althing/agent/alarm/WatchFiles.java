@@ -9,13 +9,15 @@ import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
 import io.althing.telemetry.WatchedVersion;
 import io.althing.watch.VersionWatch;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -28,9 +30,25 @@ final class WatchFiles {
             .build();
 
     private final Path directory;
+    /** The files of each model by their common prefix, the one that was stored last first. */
+    private final Map<String, SequencedSet<Path>> stored = new HashMap<>();
 
     WatchFiles(Path directory) {
         this.directory = directory;
+        Stream.ofNullable(directory.toFile().listFiles((_, name) -> name.contains("-") && name.endsWith(".json")))
+                .flatMap(Stream::of).map(file -> Map.entry(file, file.lastModified()))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .forEach(file -> stored(file.getName().substring(0, file.getName().indexOf('-') + 1))
+                        .addFirst(file.toPath()));
+    }
+
+    private SequencedSet<Path> stored(String prefix) {
+        return stored.computeIfAbsent(prefix, _ -> new LinkedHashSet<>(2));
+    }
+
+    boolean isLatest(ModelName model, VersionId version) {
+        return newestFirst(model).findFirst().equals(Optional.of(file(model, version)));
     }
 
     Optional<VersionWatch> read(ModelName model, VersionId version) {
@@ -56,6 +74,7 @@ final class WatchFiles {
     void write(ModelName model, VersionId version, WatchedVersion watched) {
         try {
             DurableFiles.replace(file(model, version), JSON.writeValueAsBytes(watched.with(JSON::valueToTree)));
+            stored(prefix(model)).addFirst(file(model, version));
         } catch (IOException e) {
             LOG.warn("the watch of {} {} cannot be stored, so a restart would set it back: {}", model, version,
                     e.toString());
@@ -68,6 +87,7 @@ final class WatchFiles {
         for (Path file : newestFirst(model).filter(each -> !needed.contains(each)).skip(others).toList()) {
             try {
                 Files.deleteIfExists(file);
+                stored(prefix(model)).remove(file);
             } catch (IOException e) {
                 LOG.warn("an old watch of {} cannot be deleted: {}", model, e.toString());
             }
@@ -75,11 +95,7 @@ final class WatchFiles {
     }
 
     private Stream<Path> newestFirst(ModelName model) {
-        String prefix = prefix(model);
-        return Stream
-                .ofNullable(
-                        directory.toFile().listFiles((_, name) -> name.startsWith(prefix) && name.endsWith(".json")))
-                .flatMap(Stream::of).sorted(Comparator.comparingLong(File::lastModified).reversed()).map(File::toPath);
+        return stored(prefix(model)).stream();
     }
 
     private static String prefix(ModelName model) {

@@ -6,6 +6,7 @@ import io.althing.registry.artifact.Origin;
 import io.althing.registry.catalog.PromptTags;
 import io.althing.registry.command.Command;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.ViewCopy;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -31,6 +32,14 @@ import org.slf4j.LoggerFactory;
 public final class HttpRegistryLink implements RegistryLink {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRegistryLink.class);
 
+    private static final int LOOKUPS = 8;
+    private static final int CONFIRMATIONS = 16;
+
+    private final ViewCopy copy = new ViewCopy();
+    private final Turns<ModelVersion> lookups = new Turns<>(LOOKUPS);
+    private final Turns<Long> confirmations = new Turns<>(CONFIRMATIONS);
+    /** One asks for the rest of a long view, so that no part of it comes twice. */
+    private final Turns<RegionView> catchingUp = new Turns<>(1);
     private final Region region;
     private final KeptRegistry kept;
     private final RecordJson json;
@@ -68,9 +77,31 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness) {
-        String consistency = freshness == Freshness.LINEARIZABLE ? "linearizable" : "local";
-        return get("/v1/regions/" + region + "/view?consistency=" + consistency, body -> read(RegionView.class, body))
+        return changes(freshness).thenCompose(answer -> whole(answer, () -> catchingUp.take(() -> rest(freshness))))
                 .thenApply(answer -> answer.held().map(view -> taken(view, answer)).orElse(answer));
+    }
+
+    private CompletableFuture<RegistryAnswer<RegionView>> rest(Freshness freshness) {
+        return changes(freshness).thenCompose(answer -> whole(answer, () -> rest(freshness)));
+    }
+
+    private CompletableFuture<RegistryAnswer<RegionView>> changes(Freshness freshness) {
+        String consistency = freshness == Freshness.LINEARIZABLE ? "linearizable" : "local";
+        return get(new NodeClient.Request("GET", "/v1/regions/" + region + "/view?consistency=" + consistency,
+                Map.of("Althing-Changes-After", copy.cursors()), Optional.empty()),
+                body -> read(RegionView.class, body));
+    }
+
+    /** @param further asks for what the view still lacks */
+    private CompletableFuture<RegistryAnswer<RegionView>> whole(RegistryAnswer<RegionView> answer,
+            Supplier<CompletableFuture<RegistryAnswer<RegionView>>> further) {
+        return answer.held()
+                .map(part -> copy.take(part)
+                        .map(view -> CompletableFuture
+                                .<RegistryAnswer<RegionView>>completedFuture(
+                                        new RegistryAnswer.Accepted<>(view, view.index())))
+                        .orElseGet(further))
+                .orElseGet(() -> CompletableFuture.completedFuture(answer));
     }
 
     /** Only a node that pauses for a hand-over has a view of no log entry. */
@@ -101,14 +132,18 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<ModelVersion>> version(ModelName model, VersionId version) {
-        var ofModel = get("/v1/models/" + model + "?consistency=local", body -> read(Beside.class, body));
-        var ofVersion = get("/v1/models/" + model + "/versions/" + version + "?consistency=local",
-                body -> new Described(read(ModelVersion.class, body), read(Beside.class, body)));
-        return ofVersion.thenCombine(ofModel, this::described).thenApply(answer -> answer.held().isPresent()
+        return lookups.take(() -> lookUp(model, version)).thenApply(answer -> answer.held().isPresent()
                 ? answer
                 : kept.version(model, version)
                         .<RegistryAnswer<ModelVersion>>map(last -> new RegistryAnswer.Accepted<>(last, last.revision()))
                         .orElse(answer));
+    }
+
+    private CompletableFuture<RegistryAnswer<ModelVersion>> lookUp(ModelName model, VersionId version) {
+        var ofModel = get("/v1/models/" + model + "?consistency=local", body -> read(Beside.class, body));
+        var ofVersion = get("/v1/models/" + model + "/versions/" + version + "?consistency=local",
+                body -> new Described(read(ModelVersion.class, body), read(Beside.class, body)));
+        return ofVersion.thenCombine(ofModel, this::described);
     }
 
     /** Without its model's tags, a version might be given to the wrong backend. */
@@ -147,7 +182,11 @@ public final class HttpRegistryLink implements RegistryLink {
     }
 
     private <T> CompletableFuture<RegistryAnswer<T>> get(String path, Function<byte[], T> read) {
-        return node.send(NodeClient.Request.get(path), response -> HttpAnswers.of(response, read))
+        return get(NodeClient.Request.get(path), read);
+    }
+
+    private <T> CompletableFuture<RegistryAnswer<T>> get(NodeClient.Request request, Function<byte[], T> read) {
+        return node.send(request, response -> HttpAnswers.of(response, read))
                 .exceptionally(HttpAnswers::unheard);
     }
 
@@ -164,8 +203,9 @@ public final class HttpRegistryLink implements RegistryLink {
     private CompletableFuture<RegistryAnswer<Long>> tell(Command command, Map<String, String> headers) {
         AgentRoutes.Route route = AgentRoutes.of(json, command);
         var request = new NodeClient.Request(route.method(), route.path(), headers, Optional.of(route.body().bytes()));
-        return node.send(request, HttpAnswers::written)
+        Supplier<CompletableFuture<RegistryAnswer<Long>>> send = () -> node.send(request, HttpAnswers::written)
                 .exceptionally(HttpAnswers::lost);
+        return command instanceof Command.ReportActual ? confirmations.take(send) : send.get();
     }
 
     @Override

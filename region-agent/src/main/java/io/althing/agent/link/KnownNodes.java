@@ -23,7 +23,8 @@ public final class KnownNodes implements AutoCloseable {
     private static final Duration PASS_LIFE = Duration.ofHours(1);
 
     private final Settings settings;
-    private final KeptFile<Kept> file;
+    private final Path file;
+    private final KeptFiles files;
     private volatile Optional<Kept> kept;
 
     /**
@@ -42,8 +43,9 @@ public final class KnownNodes implements AutoCloseable {
     /** Reads the file, if there is one. */
     public KnownNodes(Settings settings, Path file, RecordJson json) {
         this.settings = settings;
-        this.file = new KeptFile<>(file, Kept.class, json);
-        this.kept = this.file.read()
+        this.file = file;
+        this.files = new KeptFiles("nodes", json);
+        this.kept = files.read(file, Kept.class)
                 .filter(known -> known.toldBy().equals(settings.own().addresses().getFirst().toString()));
     }
 
@@ -86,12 +88,12 @@ public final class KnownNodes implements AutoCloseable {
         Optional<Kept> news = Optional.of(new Kept(own().toString(), told));
         if (!news.equals(kept)) {
             kept = news;
-            news.ifPresent(file::keep);
+            news.ifPresent(_ -> files.keep(file, Kept.class, news));
         }
     }
 
     @Override
     public void close() {
-        file.close();
+        files.close();
     }
 }

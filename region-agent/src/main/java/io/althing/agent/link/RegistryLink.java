@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * The agent's line to a node of the registry.
  *
- * <p>Threads: any; no method blocks. Every future completes normally, with an {@link RegistryAnswer}, within the link's deadline; what is
+ * <p>Threads: any; no method blocks. Every future completes normally, with an {@link RegistryAnswer}, within the link's deadline once it is its turn; what is
  * chained to it must be short. Repetition: telling the same command under the same request id again is answered with the first
  * result and changes nothing. Order: commands told one after the other's answer take effect in that order.
  */
@@ -29,7 +29,7 @@ public interface RegistryLink extends AutoCloseable {
         LOCAL
     }
 
-    /** Everything the region acts upon. */
+    /** Everything the region acts upon. What has not changed may be the same objects as before. */
     CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness);
 
     /** The last view that any node gave, also before the agent was restarted; at once. */

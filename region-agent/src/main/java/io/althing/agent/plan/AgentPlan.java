@@ -4,16 +4,21 @@ import io.althing.canary.StepStart;
 import io.althing.registry.Rollout;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Windows;
+import io.althing.registry.rules.ModelView;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,29 +28,47 @@ import java.util.stream.Stream;
  * actions are in the order in which they are to be done; the safe ones come first.
  *
  * @param faults what nothing could be planned for, and why; the others have their actions all the same
+ * @param resting the models that need no plan until there is news of them
  */
-public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException> faults) {
+public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException> faults, Set<ModelName> resting) {
     public AgentPlan {
         actions = List.copyOf(actions);
         faults = Map.copyOf(faults);
+        resting = Set.copyOf(resting);
     }
 
+    /** The plan for all models of the view and the state. */
     public static AgentPlan plan(RegionView view, LocalState local, AgentTime now) {
+        return plan(view, local, now, Set.of());
+    }
+
+    /** @param others further models, of which both may have nothing */
+    public static AgentPlan plan(RegionView view, LocalState local, AgentTime now, Set<ModelName> others) {
         var actions = new ArrayList<AgentAction>();
         var situation = new Situation(view, local, now, new TreeMap<>());
-        actions.addAll(SafetyPlan.actions(situation));
-        actions.addAll(TargetPlan.actions(situation));
+        SortedMap<ModelName, Situation> models = situation.byModel(others);
+        Set<ModelName> resting = new HashSet<>(models.keySet());
+        Consumer<Function<Situation, List<AgentAction>>> forEachModel = part -> models.forEach((model, own) -> {
+            if (actions.addAll(part.apply(own))) {
+                resting.remove(model);
+            }
+        });
+        forEachModel.accept(SafetyPlan::actions);
+        forEachModel.accept(TargetPlan::actions);
         actions.addAll(
                 situation.each(List.of("the journal's reports"), name -> name, name -> OutboxPlan.actions(situation)));
         actions.addAll(RollbackVotePlan.actions(situation));
-        actions.addAll(AnalysisPlan.actions(situation));
-        actions.addAll(FindingPlan.actions(situation));
+        forEachModel.accept(AnalysisPlan::actions);
+        forEachModel.accept(FindingPlan::actions);
         actions.addAll(situation.each(List.of("policy files"), name -> name, name -> PolicyPlan.actions(situation)));
-        actions.addAll(RecoveryPlan.actions(situation));
+        forEachModel.accept(RecoveryPlan::actions);
         actions.addAll(ReportPlan.actions(situation));
         actions.addAll(RollCallPlan.actions(situation));
         actions.addAll(RouterPlan.actions(situation));
-        return new AgentPlan(actions, situation.faults());
+        return new AgentPlan(actions, situation.faults(), models.entrySet().stream()
+                .filter(own -> situation.faults().isEmpty() && resting.contains(own.getKey())
+                        && Rest.reached(own.getValue(), own.getKey()))
+                .map(Map.Entry::getKey).collect(Collectors.toSet()));
     }
 
     /** The rollouts that may not go on in the region now, whatever their analyses find: paused, voted on, frozen, without a dependency, or outside its windows. */
@@ -88,6 +111,18 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
     record Situation(RegionView view, LocalState local, AgentTime now, Map<String, RuntimeException> faults) {
         Team team() {
             return Team.of(view, local.rollCall().name(), local.rollCall().journal());
+        }
+
+        /** The situation of each model by itself, so that no plan searches through the others. */
+        SortedMap<ModelName, Situation> byModel(Set<ModelName> others) {
+            Map<ModelName, ModelView> views = view.byModel();
+            Map<ModelName, LocalState> states = local
+                    .byModel(Stream.concat(views.keySet().stream(), others.stream()).toList());
+            SortedMap<ModelName, Situation> models = new TreeMap<>();
+            states.forEach((model, own) -> models.put(model, new Situation(
+                    view.with(new TreeMap<>(Map.of(model, views.getOrDefault(model, ModelView.NONE)))), own, now,
+                    faults)));
+            return models;
         }
 
         /** Plans for each item by itself, so that a fault in one leaves the others their actions. */

@@ -15,11 +15,14 @@ import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.FenceStore;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the agent knows besides the registry's view: a snapshot, from which it plans.
@@ -141,6 +144,20 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
             lanes = Collections.unmodifiableSet(lanes);
             settled = Collections.unmodifiableSet(settled);
         }
+    }
+
+    /** For each of these models and each that it knows, a state with no other model's traffic, versions and analyses. */
+    Map<ModelName, LocalState> byModel(List<ModelName> models) {
+        var versions = hosted.stream().collect(Collectors.groupingBy(Hosted::model, Collectors.toSet()));
+        var judged = analyses.values().stream().collect(
+                Collectors.groupingBy(AnalysisState::model, Collectors.toMap(AnalysisState::rollout, state -> state)));
+        return Stream.of(models, placed.keySet(), versions.keySet(), judged.keySet()).flatMap(Collection::stream)
+                .distinct()
+                .collect(Collectors.toMap(model -> model, model -> new LocalState(region, policy, contact,
+                        placed.containsKey(model) ? Map.of(model, placed.get(model)) : Map.of(),
+                        versions.getOrDefault(model, Set.of()), unservable, failing, unproven,
+                        judged.getOrDefault(model, Map.of()), outbox, recovering, blobs, asked, rehearsed, testers,
+                        rollCall)));
     }
 
     public ActualWeights actual(ModelName model) {

@@ -57,7 +57,8 @@ public final class TargetPlan {
                         .ifPresent(v -> actions.add(new AgentAction.Install(wanted.model(), v)));
             } else {
                 actions.addAll(release(now, target, wanted));
-                prepare(now, wanted).ifPresent(actions::add);
+                unprepared(now, target).filter(_ -> now.local().contact().allowsForward(now.now()))
+                        .ifPresent(actions::add);
             }
             return actions;
         });
@@ -333,12 +334,12 @@ public final class TargetPlan {
     }
 
     /** The way back is not loaded after a restart or a rollback, and the next rollback should not have to wait for that. */
-    private static Optional<AgentAction> prepare(AgentPlan.Situation now, RouteTarget wanted) {
-        return Optional.ofNullable(now.view().back().get(wanted.model()))
-                .filter(v -> !hosted(now, wanted, v) && now.local().contact().allowsForward(now.now()))
-                .map(v -> new AgentAction.Prepare(Ids.request("prepare", wanted.model(), v, wanted.index()),
-                        wanted.model(), v))
-                .filter(prepare -> !now.local().asked().settled().contains(prepare.id())).map(AgentAction.class::cast);
+    static Optional<AgentAction.Prepare> unprepared(AgentPlan.Situation now, ServingTarget target) {
+        return Optional.ofNullable(now.view().back().get(target.model()))
+                .filter(v -> !now.local().hosted().contains(new LocalState.Hosted(target.model(), v)))
+                .map(v -> new AgentAction.Prepare(Ids.request("prepare", target.model(), v, target.index()),
+                        target.model(), v))
+                .filter(prepare -> !now.local().asked().settled().contains(prepare.id()));
     }
 
     /** Where the registry would send the region if it were told that the stable version fails, for a reason that may pass. */

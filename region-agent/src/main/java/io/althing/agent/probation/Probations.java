@@ -28,23 +28,33 @@ import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.route.OnProbation;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 
 /** The versions on probation in the region: tells the router of them, and finds those that have failed. For the agent's thread. */
 public final class Probations {
     private static final Duration KEEP = Duration.ofSeconds(1);
 
-    private record Running(Probation probation, OnProbation shared) {}
+    /** @param calm how it is shown unless it is a suspect */
+    private record Running(Probation probation, OnProbation shared, AgentStatus.Probationer calm) {}
 
     private final AgentParts parts;
     private final ProbationMemory memory;
     private final SortedMap<ModelName, Running> running = new TreeMap<>();
+    /** Those of them that have failed a request. Any thread adds to it. */
+    private final Set<ModelName> suspects = new ConcurrentSkipListSet<>();
     private final Map<ModelName, ProbationEvidence.Pairs> kept = new HashMap<>();
+    /** No probation ends before. */
+    private Instant nextEnd = Instant.MAX;
     private long keptAt;
 
     public Probations(AgentParts parts, AgentFiles files) {
@@ -53,33 +63,85 @@ public final class Probations {
         this.keptAt = parts.clock().now().nanos();
     }
 
-    /** Begins and ends probations as the view and the time say. Without a way back there is none. */
-    public void follow(RegionView view, AgentTime now) {
-        var before = new TreeMap<>(running);
-        running.clear();
+    /**
+     * Begins and ends probations as the view and the time say. Without a way back there is none.
+     *
+     * @param models those that the view is of; of the others only the time can end a probation
+     */
+    public void follow(RegionView view, Set<ModelName> models, AgentTime now) {
+        Set<ModelName> over = new TreeSet<>(models);
         for (ServingTarget target : view.targets()) {
-            ModelName model = target.model();
             target.probation().filter(probation -> probation.runs(now.wall()))
-                    .ifPresent(probation -> wayBack(view, target, probation).ifPresent(back -> {
-                        OnProbation shared = Optional.ofNullable(before.get(model))
-                                .filter(was -> was.probation().rollout().equals(probation.rollout()))
-                                .map(Running::shared).orElseGet(() -> new OnProbation(probation.version(), back,
-                                        memory.recall(model, probation)));
-                        shared.fallsBackTo(back);
-                        if (parts.router().probation(model, Optional.of(shared))) {
-                            running.put(model, new Running(probation, shared));
-                        }
-                    }));
+                    .flatMap(probation -> wayBack(view, target, probation)
+                            .map(back -> running(target.model(), probation, back)))
+                    .filter(own -> parts.router().probation(target.model(), Optional.of(own.shared())))
+                    .ifPresent(own -> {
+                        running.put(target.model(), own);
+                        over.remove(target.model());
+                        endsAtTheLatest(own);
+                    });
         }
-        before.keySet().stream().filter(model -> !running.containsKey(model)).forEach(model -> {
+        if (!now.wall().isBefore(nextEnd)) {
+            nextEnd = Instant.MAX;
+            running.forEach((model, own) -> {
+                if (own.probation().runs(now.wall())) {
+                    endsAtTheLatest(own);
+                } else {
+                    over.add(model);
+                }
+            });
+        }
+        over.forEach(this::end);
+        suspects.retainAll(running.keySet());
+        if (now.since(keptAt).compareTo(KEEP) >= 0 && memory.idle()) {
+            keptAt = now.nanos();
+            suspects().forEach(own -> keep(own.getKey(), own.getValue()));
+        }
+    }
+
+    private void endsAtTheLatest(Running own) {
+        nextEnd = own.probation().until().filter(nextEnd::isAfter).orElse(nextEnd);
+    }
+
+    private Stream<Map.Entry<ModelName, Running>> suspects() {
+        return suspects.stream()
+                .flatMap(model -> Stream.ofNullable(running.get(model)).map(own -> Map.entry(model, own)));
+    }
+
+    private Running running(ModelName model, Probation probation, VersionId back) {
+        Optional<Running> before = Optional.ofNullable(running.get(model))
+                .filter(was -> was.probation().rollout().equals(probation.rollout()));
+        if (before.filter(was -> was.probation().equals(probation) && was.shared().previous().equals(back))
+                .isPresent()) {
+            return before.get();
+        }
+        OnProbation shared = before.map(Running::shared).orElseGet(() -> begin(model, probation, back));
+        shared.fallsBackTo(back);
+        return new Running(probation, shared, shown(model, probation, shared));
+    }
+
+    private OnProbation begin(ModelName model, Probation probation, VersionId back) {
+        ProbationEvidence evidence = memory.recall(model, probation);
+        suspects.remove(model);
+        if (!evidence.pairs().equals(ProbationEvidence.Pairs.NONE)) {
+            suspects.add(model);
+        }
+        var shared = new OnProbation(probation.version(), back, evidence);
+        shared.onFirstRescue(() -> suspects.add(model));
+        return shared;
+    }
+
+    private void end(ModelName model) {
+        if (running.remove(model) != null) {
             parts.router().probation(model, Optional.empty());
             kept.remove(model);
             memory.keep(model, Optional.empty());
-        });
-        if (now.since(keptAt).compareTo(KEEP) >= 0 && memory.idle()) {
-            keptAt = now.nanos();
-            running.forEach(this::keep);
         }
+    }
+
+    /** Whether any version has failed a request on its probation, so that its evidence may change at any time. */
+    public boolean suspicious() {
+        return !suspects.isEmpty();
     }
 
     /** A version that is still monitored is the target's canary. */
@@ -100,7 +162,7 @@ public final class Probations {
 
     /** The rollback, for the journal's next entry, of a version whose harm is proven and that the region has not taken back yet. */
     public Optional<JournalAct.WentBack> failed(RegionView view, Outbox outbox, SharedAlpha alpha) {
-        return running.entrySet().stream().filter(entry -> {
+        return suspects().filter(entry -> {
             Running own = entry.getValue();
             return alpha.of(own.shared().read(ProbationEvidence::wealth).mixture())
                     .atLeast(VoteCounting.bound(own.probation().alpha()))
@@ -144,10 +206,15 @@ public final class Probations {
     }
 
     public List<AgentStatus.Probationer> shown() {
-        return running.entrySet().stream().map(entry -> {
-            OnProbation shared = entry.getValue().shared();
-            return new AgentStatus.Probationer(entry.getKey(), entry.getValue().probation(), shared.previous(),
-                    shared.rescued(), shared.read(ProbationEvidence::wealth).mixture());
-        }).toList();
+        return running.entrySet().stream()
+                .map(entry -> suspects.contains(entry.getKey())
+                        ? shown(entry.getKey(), entry.getValue().probation(), entry.getValue().shared())
+                        : entry.getValue().calm())
+                .toList();
+    }
+
+    private static AgentStatus.Probationer shown(ModelName model, Probation probation, OnProbation shared) {
+        return new AgentStatus.Probationer(model, probation, shared.previous(), shared.rescued(),
+                shared.read(ProbationEvidence::wealth).mixture());
     }
 }

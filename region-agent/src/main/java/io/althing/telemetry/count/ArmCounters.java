@@ -23,7 +23,8 @@ public final class ArmCounters {
     private final LongAdder errors = new LongAdder();
     private final LongAdder returned = new LongAdder();
     private final ValueTally values = new ValueTally();
-    private final Recorder latencies = new Recorder(LONGEST_MICROS, DIGITS);
+    /** Made for the first latency, since it takes hundreds of kilobytes. */
+    private volatile @Nullable Recorder latencies;
     /** Set after a latency is recorded and cleared before they are drained: clearing an empty histogram costs as much as a full one. */
     private volatile boolean timed;
     private @Nullable Histogram recycled;
@@ -32,10 +33,21 @@ public final class ArmCounters {
     private long drainedReturned;
 
     public void took(long nanos) {
-        latencies.recordValue(Math.min(LONGEST_MICROS, Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos))));
+        Recorder made = latencies;
+        (made == null ? recorder() : made)
+                .recordValue(Math.min(LONGEST_MICROS, Math.max(0, TimeUnit.NANOSECONDS.toMicros(nanos))));
         if (!timed) {
             timed = true;
         }
+    }
+
+    private synchronized Recorder recorder() {
+        Recorder made = latencies;
+        if (made == null) {
+            made = new Recorder(LONGEST_MICROS, DIGITS);
+            latencies = made;
+        }
+        return made;
     }
 
     public void count(boolean failed, Map<String, Double> business, Set<String> judged) {
@@ -79,7 +91,7 @@ public final class ArmCounters {
 
     private List<LatencyCount> drainLatencies() {
         timed = false;
-        Histogram interval = latencies.getIntervalHistogram(recycled);
+        Histogram interval = recorder().getIntervalHistogram(recycled);
         recycled = interval;
         List<LatencyCount> counts = new ArrayList<>();
         for (HistogramIterationValue value : interval.recordedValues()) {

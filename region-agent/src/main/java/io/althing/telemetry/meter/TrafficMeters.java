@@ -8,7 +8,6 @@ import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.FeedbackSink.Fate;
-import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
@@ -16,15 +15,13 @@ import io.althing.serving.route.TrafficSplit.Cause;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,52 +29,29 @@ import java.util.stream.Stream;
 /**
  * The gateway's meters. A version's own time is taken with {@link Thinning} and without {@link QuickFailures}. A language model also has {@link TokenMeters}.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
- * series, so that their number stays small.
+ * series, so that their number stays small. Among many models, a quiet version outside a rollout has no histograms.
  */
 public final class TrafficMeters implements TrafficObserver {
-    /** Above the longest time that a request may take. */
-    private static final Duration LAST_BUCKET = Duration.ofSeconds(70);
-    /** Small models answer within a fraction of a millisecond. */
-    private static final Duration FIRST_BUCKET = Duration.ofNanos(10_000);
-    /** The first edge of the callers' latency. The default query falls back on those buckets edge by edge, so the version's own time needs each. */
-    private static final Duration CALLERS_FIRST_BUCKET = Duration.ofMillis(1);
-
+    /** How often {@link #review} is to be called. */
+    public static final Duration REVIEWS = Duration.ofMinutes(10);
     /** Not {@code region}, which many scrape configurations set themselves. */
     public static final String REGION = "althing_region";
 
     private final MeterRegistry meters;
-    private final Map<ArmKey, ArmMeters> arms = new ConcurrentHashMap<>();
+    private final Map<ModelName, Map<ArmKey, ArmMeters>> arms = new ConcurrentHashMap<>();
+    /** The models whose versions are compared now. */
+    private final Set<ModelName> compared = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean many = new AtomicBoolean();
     /** An arm has the same meters in all its rollouts. */
-    private final Set<ArmKey> counted = ConcurrentHashMap.newKeySet();
+    private final Map<ModelName, Set<ArmKey>> counted = new ConcurrentHashMap<>();
     private final Map<ModelName, Map<VersionId, Weight>> weights = new ConcurrentHashMap<>();
     /** The version of each model that was unloaded last. */
     private final Map<ModelName, VersionId> unloaded = new ConcurrentHashMap<>();
 
     private final Map<ModelName, Thinning> thinnings = new ConcurrentHashMap<>();
     private final Map<ModelName, QuickFailures> failures = new ConcurrentHashMap<>();
-    /** Made with a model's first arm: Prometheus sees no increase in a series that begins above 0, and senders may name any model. */
-    private final Map<ModelName, Map<Fate, Counter>> feedback = new ConcurrentHashMap<>();
-
-    private record ArmMeters(Counter requests, Counter errors, Counter refused, Timer latency, Timer answering,
-            TokenMeters tokens) {
-        void answered(RequestOutcome request, boolean compared) {
-            if (request.part().refused()) {
-                refused.increment();
-            }
-            if (!request.counts()) {
-                return;
-            }
-            requests.increment();
-            if (request.failed()) {
-                errors.increment();
-            }
-            tokens.count(request.metrics().values());
-            latency.record(request.nanos(), TimeUnit.NANOSECONDS);
-            if (compared) {
-                answering.record(request.worked(), TimeUnit.NANOSECONDS);
-            }
-        }
-    }
+    /** Made with a model's first arm, since senders may name any model. */
+    private final Map<ModelName, Map<Fate, Series>> feedback = new ConcurrentHashMap<>();
 
     private record Weight(AtomicInteger basisPoints, Gauge gauge) {}
 
@@ -93,9 +67,13 @@ public final class TrafficMeters implements TrafficObserver {
 
     @Override
     public ArmObserver arm(ArmKey key) {
-        counted.add(key);
-        feedback.computeIfAbsent(key.model(), this::feedbackCounters);
+        counted(key.model()).add(key);
+        key.rollout().ifPresent(_ -> compared.add(key.model()));
         ArmMeters own = meters(key, key.arm());
+        feedback.computeIfAbsent(key.model(), this::feedbackCounters);
+        if (arms.size() > Series.FEW_MODELS && !many.getAndSet(true)) {
+            review();
+        }
         Thinning thinning = thinnings.computeIfAbsent(key.model(), model -> new Thinning());
         QuickFailures quick = failures.computeIfAbsent(key.model(), model -> new QuickFailures());
         return request -> {
@@ -109,49 +87,42 @@ public final class TrafficMeters implements TrafficObserver {
         };
     }
 
+    private Set<ArmKey> counted(ModelName model) {
+        return counted.computeIfAbsent(model, _ -> ConcurrentHashMap.newKeySet());
+    }
+
     private ArmMeters meters(ArmKey key, Optional<Arm> arm) {
-        return arms.computeIfAbsent(new ArmKey(key.model(), key.version(), Optional.empty(), arm), this::meter);
+        ArmMeters own = arms.computeIfAbsent(key.model(), _ -> new ConcurrentHashMap<>(2)).computeIfAbsent(
+                new ArmKey(key.model(), key.version(), Optional.empty(), arm), any -> new ArmMeters(meters, any));
+        if (alwaysTimed(key.model())) {
+            own.time();
+        }
+        return own;
+    }
+
+    private boolean alwaysTimed(ModelName model) {
+        return arms.size() <= Series.FEW_MODELS || compared.contains(model);
+    }
+
+    /** Takes the histograms of the quiet versions away, if there are many models. */
+    public void review() {
+        arms.forEach((model, own) -> own.values().forEach(arm -> arm.review(alwaysTimed(model))));
     }
 
     private static ArmKey inAnyRollout(ArmKey key) {
         return new ArmKey(key.model(), key.version(), Optional.empty(), key.arm());
     }
 
-    private ArmMeters meter(ArmKey key) {
-        Tags tags = Tags.of("model", key.model().value(), "version", key.version().value(), "arm", key.armWord());
-        Counter requests = Counter.builder("althing.gateway.requests").tags(tags)
-                .description("Requests that a version answered or failed. Labels: model, version, arm.")
-                .register(meters);
-        Counter errors = Counter.builder("althing.gateway.errors").tags(tags)
-                .description("Requests that a version failed, even if the stable version answered in its place."
-                        + " Labels: model, version, arm.")
-                .register(meters);
-        Counter refused = Counter.builder("althing.gateway.refused").tags(tags)
-                .description("Requests that got 400 as the caller's mistake, which is no failure of a version."
-                        + " Labels: model, version, arm.")
-                .register(meters);
-        Timer latency = Timer.builder("althing.gateway.latency").tags(tags)
-                .description("The time that callers wait for an answer, or for a stream's first token."
-                        + " Labels: model, version, arm.")
-                .publishPercentileHistogram()
-                .maximumExpectedValue(LAST_BUCKET)
-                .register(meters);
-        Timer answering = Timer.builder("althing.gateway.answering").tags(tags)
-                .description("The version's own part of the latency, without time in queues and without quick"
-                        + " failures. Its buckets go from 0.01 ms to 70 s. Labels: model, version, arm.")
-                .publishPercentileHistogram()
-                .minimumExpectedValue(FIRST_BUCKET).serviceLevelObjectives(CALLERS_FIRST_BUCKET)
-                .maximumExpectedValue(LAST_BUCKET)
-                .register(meters);
-        return new ArmMeters(requests, errors, refused, latency, answering, new TokenMeters(meters, tags));
-    }
-
     /** Takes the arm's meters away, unless another rollout or this gateway's route still counts by them. */
     @Override
     public void forget(ArmKey key) {
-        counted.remove(key);
+        counted(key.model()).remove(key);
+        if (counted(key.model()).stream().allMatch(other -> other.rollout().isEmpty())) {
+            compared.remove(key.model());
+        }
         if (!weights.getOrDefault(key.model(), Map.of()).containsKey(key.version())
-                && counted.stream().map(TrafficMeters::inAnyRollout).noneMatch(inAnyRollout(key)::equals)) {
+                && counted(key.model()).stream().map(TrafficMeters::inAnyRollout)
+                        .noneMatch(inAnyRollout(key)::equals)) {
             remove(inAnyRollout(key));
         }
     }
@@ -164,20 +135,18 @@ public final class TrafficMeters implements TrafficObserver {
     }
 
     private void remove(ModelName model, VersionId version) {
-        counted.removeIf(key -> key.model().equals(model) && key.version().equals(version));
-        arms.keySet().stream().filter(key -> key.model().equals(model) && key.version().equals(version))
+        counted(model).removeIf(key -> key.version().equals(version));
+        arms.getOrDefault(model, Map.of()).keySet().stream().filter(key -> key.version().equals(version))
                 .forEach(this::remove);
         Optional.ofNullable(weights.get(model)).flatMap(known -> Optional.ofNullable(known.remove(version)))
                 .ifPresent(weight -> meters.remove(weight.gauge()));
     }
 
     private void remove(ArmKey key) {
-        arms.computeIfPresent(key, (name, arm) -> {
-            Stream.of(arm.requests(), arm.errors(), arm.refused(), arm.latency(), arm.answering())
-                    .forEach(meters::remove);
-            arm.tokens().remove();
+        Optional.ofNullable(arms.get(key.model())).ifPresent(own -> own.computeIfPresent(key, (_, arm) -> {
+            arm.remove();
             return null;
-        });
+        }));
     }
 
     @Override
@@ -205,21 +174,25 @@ public final class TrafficMeters implements TrafficObserver {
                 .register(meters).increment();
     }
 
-    private Map<Fate, Counter> feedbackCounters(ModelName model) {
+    private Map<Fate, Series> feedbackCounters(ModelName model) {
         return Stream.of(Fate.values()).collect(Collectors.toMap(fate -> fate,
-                fate -> Counter.builder("althing.feedback").tags("model", model.value(), "status", fate.word())
-                        .description("Labels and business metrics, by the status that their sender got."
-                                + " Labels: model, status.")
-                        .register(meters)));
+                fate -> new Series(arms.size(),
+                        () -> Counter.builder("althing.feedback").tags("model", model.value(), "status", fate.word())
+                                .description("Labels and business metrics, by the status that their sender got."
+                                        + " Labels: model, status.")
+                                .register(meters))));
     }
 
     @Override
     public void feedback(ModelName model, Fate fate) {
-        Optional.ofNullable(feedback.get(model)).map(counters -> counters.get(fate)).ifPresent(Counter::increment);
+        Optional.ofNullable(feedback.get(model)).map(counters -> counters.get(fate)).ifPresent(Series::increment);
     }
 
     @Override
     public void routed(ActualWeights actual) {
+        if (actual.canary().isEmpty()) {
+            compared.remove(actual.model());
+        }
         Map<VersionId, Integer> now = new HashMap<>();
         actual.stable().ifPresent(
                 stable -> now.merge(stable, BasisPoints.FULL - actual.canary().map(CanaryShare::live).orElse(0),

@@ -179,7 +179,8 @@ class FailoverTest {
     @Test
     void damaged_files_count_as_none() throws Exception {
         Files.writeString(directory.resolve("nodes"), "{\"toldBy\"");
-        Files.write(directory.resolve("registry"), new byte[]{0, 0, -1});
+        Files.write(Files.createDirectories(directory.resolve("registry")).resolve("view.json"), new byte[]{0, 0, -1});
+        Files.write(directory.resolve("registry/0.model.json"), new byte[]{0, 0, -1});
 
         try (Run run = start()) {
             assertThat(run.link().lastView()).isEmpty();

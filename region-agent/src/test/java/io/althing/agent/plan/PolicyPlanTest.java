@@ -115,7 +115,7 @@ class PolicyPlanTest {
                 Policies.builtInGlobal(List.of(AP, EU, US)), new TreeMap<>(),
                 new RegionView.Reports(Optional.empty(), List.of(), Optional.of(agents),
                         new WatchView(List.of(), List.of())),
-                List.of(), List.of());
+                List.of(), List.of(), Optional.empty());
         var local = new LocalState(AP, Optional.of(own), new LocalState.Contact(0, true, 0), Map.of(), Set.of(),
                 Map.of(), Set.of(), Set.of(), Map.of(), Outbox.empty(), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), Set.of()), Map.of(), Map.of(),

@@ -3,6 +3,7 @@ package io.althing.telemetry.meter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.RequestOutcome;
@@ -14,7 +15,9 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TrafficMetersTest {
@@ -79,5 +82,30 @@ class TrafficMetersTest {
         TrafficObserver.none().and(new TrafficMeters(meters)).turnedAway(new ModelName("chat"));
 
         assertThat(meters.scrape()).contains("althing_gateway_turned_away_total{model=\"chat\"} 1.0");
+    }
+
+    @Test
+    void among_many_models_only_busy_and_compared_versions_have_histograms() {
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        var traffic = new TrafficMeters(meters);
+        var answer = new RequestOutcome("r", "u", Cause.BUCKET, false, 1_000, Optional.empty(), Optional.empty(),
+                Optional.empty());
+        traffic.arm(new ArmKey(new ModelName("compared"), new VersionId("v1"),
+                Optional.of(new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAZZ")), Optional.of(Arm.CANARY)));
+        List<TrafficObserver.ArmObserver> arms = IntStream.range(0, Series.FEW_MODELS + 1).mapToObj(i -> traffic.arm(
+                new ArmKey(new ModelName("m" + i), new VersionId("v1"), Optional.empty(), Optional.of(Arm.STABLE))))
+                .toList();
+        Supplier<List<String>> timed = () -> meters.get("althing.gateway.latency").timers().stream()
+                .map(timer -> timer.getId().getTag("model")).toList();
+
+        arms.forEach(arm -> arm.answered(answer));
+        IntStream.range(0, 9).forEach(_ -> arms.getLast().answered(answer));
+        traffic.review();
+        assertThat(timed.get()).containsExactlyInAnyOrder("compared", "m" + Series.FEW_MODELS);
+
+        traffic.review();
+        assertThat(timed.get()).containsExactly("compared");
+        assertThat(meters.scrape())
+                .contains("althing_gateway_requests_total{arm=\"stable\",model=\"m0\",version=\"v1\"} 1.0");
     }
 }

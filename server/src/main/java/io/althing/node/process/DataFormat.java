@@ -26,7 +26,7 @@ public record DataFormat(Path data, int found, int known) {
     /** The newest format of a node's directory: the number of the rules, so that no build of older rules opens it after a hand-over has begun. */
     public static final int NODE = FeatureLevel.ofBuild();
     /** The newest format of an agent's directory: journal, fences, analyses. */
-    public static final int AGENT = 1;
+    public static final int AGENT = 2;
 
     private static final int UNMARKED = 0;
     private static final String FILE = "format";

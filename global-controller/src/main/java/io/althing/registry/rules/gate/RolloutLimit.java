@@ -31,7 +31,7 @@ public final class RolloutLimit {
 
     /** Why no further rollout may run now; those that wait for approval change nothing yet. */
     public static Optional<Outcome> tooMany(DecisionContext context, ModelName model, List<Region> scope) {
-        if (waitsBeyondLimit(context, model, scope)) {
+        if (active(context.state()).size() < most(context.state()) || waitsBeyondLimit(context, model, scope)) {
             return Optional.empty();
         }
         long running = approved(context.state()).count() - frozenBeforeFirstStep(context);
@@ -96,13 +96,24 @@ public final class RolloutLimit {
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
     public static Optional<Wait> wait(RegistryState state, Rollout rollout) {
-        if (begun(state, rollout)) {
+        if (begun(state, rollout) || roomy(state, rollout)) {
             return Optional.empty();
         }
         long running = approved(state).filter(other -> begun(state, other)).count();
         return running < most(state)
                 ? Optional.empty()
                 : Optional.of(new Wait.Room(most(state)));
+    }
+
+    /** Whether there is room even if all other rollouts have begun, which is much quicker to tell. */
+    private static boolean roomy(RegistryState state, Rollout rollout) {
+        boolean counted = state.get(Table.ACTIVE_ROLLOUTS, rollout.model().value())
+                .filter(active -> active.rollout().equals(rollout.id())).isPresent();
+        return active(state).size() - (counted ? 1 : 0) < most(state);
+    }
+
+    private static List<String> active(RegistryState state) {
+        return state.keys(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), Integer.MAX_VALUE);
     }
 
     private static long frozenBeforeFirstStep(DecisionContext context) {

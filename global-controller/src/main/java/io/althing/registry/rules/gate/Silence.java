@@ -30,14 +30,28 @@ public final class Silence {
 
     private Silence() {}
 
-    /** The regions that have something left to do in a rollout that is not paused. */
-    public static List<Region> awaited(RegistryState state) {
-        return awaited(state, (rollout, part) -> true);
+    /**
+     * The regions that have something left to do in a rollout that is not paused.
+     *
+     * @param latest each model's latest rollout; those that {@linkplain #waitsForRegions wait for no region} may be left out
+     */
+    public static List<Region> awaited(RegistryState state, List<Rollout> latest) {
+        return awaited(state, latest, (rollout, part) -> true);
     }
 
     /** Those of them for which such a rollout is not frozen. */
     public static List<Region> needed(RegistryState state) {
-        return awaited(state, (rollout, part) -> !allowed(state, rollout, part));
+        return awaited(state, latest(state), (rollout, part) -> !allowed(state, rollout, part));
+    }
+
+    public static boolean waitsForRegions(Rollout rollout) {
+        return rollout.state() == Rollout.State.RUNNING || rollout.state() == Rollout.State.MONITORING;
+    }
+
+    /** Each model's latest rollout. */
+    public static List<Rollout> latest(RegistryState state) {
+        return state.all(Table.LATEST_ROLLOUTS, "").stream()
+                .flatMap(latest -> Rollouts.of(state, latest.rollout()).stream()).toList();
     }
 
     /** Whether a freeze lets the region be silent in the rollout. */
@@ -47,10 +61,9 @@ public final class Silence {
                 .anyMatch(freeze -> freeze.holds(state, rollout.model(), part.region()));
     }
 
-    private static List<Region> awaited(RegistryState state, BiPredicate<Rollout, RegionRollout> counts) {
-        return state.all(Table.LATEST_ROLLOUTS, "").stream()
-                .flatMap(latest -> Rollouts.of(state, latest.rollout()).stream())
-                .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
+    private static List<Region> awaited(RegistryState state, List<Rollout> latest,
+            BiPredicate<Rollout, RegionRollout> counts) {
+        return latest.stream().filter(Silence::waitsForRegions)
                 .flatMap(r -> Rollouts.parts(state, r).stream()
                         .filter(p -> Targets.unfinished(state, r, p) && !Rollouts.excused(state, p)
                                 && counts.test(r, p)))
@@ -64,12 +77,17 @@ public final class Silence {
 
     /** A name for the heartbeat that the region should send now; empty if none is due. */
     public static Optional<String> heartbeatDue(RegistryState state, Region region) {
+        return heartbeatDue(state, region, latest(state));
+    }
+
+    /** @param latest as for {@link #awaited(RegistryState, List)}; those of other regions may be left out, too */
+    public static Optional<String> heartbeatDue(RegistryState state, Region region, List<Rollout> latest) {
         long every = every(state);
         return state.get(Table.REGIONS, region.value())
                 .filter(r -> r.absent()
                         ? r.declaration().isEmpty()
                         : millis(state, region) >= every
-                                || (elapsed(state, region) >= every && awaited(state).contains(region)))
+                                || (elapsed(state, region) >= every && awaited(state, latest).contains(region)))
                 .map(r -> r.revision() + "-" + heard(state, region)
                         + heardAt(state, region).map(at -> "-" + at.toEpochMilli()).orElse(""));
     }
