@@ -12,7 +12,7 @@ import java.util.Optional;
 public record Period(Optional<Instant> since, Optional<Instant> until) {
     public static final Period ALWAYS = new Period(Optional.empty(), Optional.empty());
 
-    boolean has(Instant time) {
+    public boolean has(Instant time) {
         return meets(time, time);
     }
 

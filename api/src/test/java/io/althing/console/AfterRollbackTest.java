@@ -2,6 +2,9 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.console.layout.PageLayout;
+import io.althing.console.layout.Search;
+import io.althing.console.rollout.RolloutList;
 import io.althing.http.Settings;
 import io.althing.raft.RaftTestCluster;
 import io.althing.registry.Alarm;
@@ -24,6 +27,7 @@ import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
+import io.althing.search.AuditSearch;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -161,6 +165,18 @@ class AfterRollbackTest {
         assertThat(page("/console/models?count=true")).contains(">50 of 61 models<");
         assertThat(page("/console/models?count=true&owner=ada")).contains(">50 of 55 models<");
         assertThat(page("/console/audit")).containsPattern(">50 of \\d+ entries<");
+    }
+
+    @Test
+    void a_rollout_under_way_is_listed_however_far_back_its_request_lies() {
+        Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
+        Search search = Search.of("/", RolloutList.FIELDS, field -> field.equals("state") ? "under way" : "");
+        var layout = new PageLayout("", "", Town.EU, Town.OPERATOR, Optional.empty(), true, List.of());
+
+        assertThat(RolloutList.of(Town.serving().state(), search, layout)
+                .filled(_ -> new AuditSearch.Page(List.of(), Optional.of(1L)), region.store()).rollouts())
+                .extracting(line -> line.rollout().version()).containsExactly(Town.V2);
+        assertThat(page("/console/rollouts?state=under+way&model=other")).doesNotContain(rolloutOf("v2"));
     }
 
     @Test

@@ -32,6 +32,7 @@ import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -131,11 +132,23 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
             return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "",
                     Optional.empty(), names, total);
         }
+        if (Stream.of(Standing.UNDER_WAY, Standing.AWAITING_APPROVAL, Standing.PAUSED).map(Words::of)
+                .anyMatch(search.text("state")::equals)) {
+            return with(store.read(new Consistency.Local(), this::unfinished).join().value(), Optional.empty(), "");
+        }
         RolloutList list = searched(query, log, store);
         // a page of the search fails as a whole, with the newer entries that it had found
         return list.unread.isEmpty()
                 ? list
                 : searched(new AuditSearch.Query(query.filter(), query.order(), query.start(), 1), log, store);
+    }
+
+    /** The state names all that have not ended, however many were requested since. */
+    private List<Line> unfinished(RegistryState state) {
+        Period days = search.days();
+        return lines(state, Rollout.current(state).filter(rollout -> days.has(rollout.requestedAt())
+                && search.get("model").map(ModelName::of).stream().allMatch(rollout.model()::equals))
+                .sorted(Comparator.comparing(Rollout::requestedAt).reversed()));
     }
 
     private RolloutList searched(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
@@ -180,8 +193,11 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {
-        return entry.derived(REQUESTS).stream().flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
-                .filter(rollout -> fits(state, rollout))
+        return lines(state, entry.derived(REQUESTS).stream().flatMap(id -> state.get(Table.ROLLOUTS, id).stream()));
+    }
+
+    private List<Line> lines(RegistryState state, Stream<Rollout> rollouts) {
+        return rollouts.filter(rollout -> fits(state, rollout))
                 .map(rollout -> new Line(rollout, Labelled.of(state, rollout).label(),
                         ModelDetails.titleOf(state, rollout.model()),
                         quarantine(state, rollout),
