@@ -15,8 +15,9 @@ import java.util.function.Consumer;
  * @param rising the servers whose rates still rose when the time was up
  */
 record WarmUp(Duration each, List<String> rising) {
-    /** The median of so many turns is compared with that of as many before them. */
+    /** The last turns, at least so many and so long, are compared with as many before them. */
     private static final int TURNS = 3;
+    private static final Duration SPAN = Duration.ofSeconds(12);
     private static final double NOISE = 1.05;
 
     /** Gives a server each load once. */
@@ -32,6 +33,7 @@ record WarmUp(Duration each, List<String> rising) {
     static <S> WarmUp of(List<S> servers, Turn<S> turn, Duration length, Duration most, Consumer<String> progress)
             throws IOException, InterruptedException {
         Map<String, List<Double>> means = new LinkedHashMap<>();
+        int compared = (int) Math.max(TURNS, SPAN.dividedBy(length));
         var done = new WarmUp(Duration.ZERO, List.of());
         do {
             for (S server : servers) {
@@ -41,15 +43,17 @@ record WarmUp(Duration each, List<String> rising) {
                         .add(Math.exp(rates.stream().mapToDouble(Math::log).average().orElseThrow()));
             }
             done = new WarmUp(done.each.plus(length),
-                    means.entrySet().stream().filter(each -> rises(each.getValue())).map(Map.Entry::getKey).toList());
+                    means.entrySet().stream().filter(each -> rises(each.getValue(), compared)).map(Map.Entry::getKey)
+                            .toList());
         } while (!done.rising.isEmpty() && done.each.plus(length).compareTo(most) <= 0);
         return done;
     }
 
-    private static boolean rises(List<Double> turns) {
+    /** Without answers nothing is known. */
+    private static boolean rises(List<Double> turns, int compared) {
         int end = turns.size();
-        return end < 2 * TURNS || median(turns.subList(end - TURNS, end)) > NOISE
-                * median(turns.subList(end - 2 * TURNS, end - TURNS));
+        return end < 2 * compared || median(turns.subList(end - compared, end)) >= NOISE
+                * median(turns.subList(end - 2 * compared, end - compared));
     }
 
     private static double median(List<Double> turns) {

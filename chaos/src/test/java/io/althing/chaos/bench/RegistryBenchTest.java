@@ -111,13 +111,13 @@ class RegistryBenchTest {
         WarmUp.Turn<String> rates = server -> List
                 .of(server.equals("steady") ? 100.0 : 100.0 * Math.min(8, turns.incrementAndGet()));
         List<String> servers = List.of("steady", "rising");
-        Duration turn = Duration.ofSeconds(1);
+        Duration turn = Duration.ofMinutes(1);
 
-        assertThat(WarmUp.of(servers, rates, turn, Duration.ofSeconds(60), _ -> {}))
-                .isEqualTo(new WarmUp(Duration.ofSeconds(12), List.of()));
+        assertThat(WarmUp.of(servers, rates, turn, Duration.ofMinutes(60), _ -> {}))
+                .isEqualTo(new WarmUp(Duration.ofMinutes(12), List.of()));
         turns.set(0);
-        assertThat(WarmUp.of(servers, rates, turn, Duration.ofSeconds(7), _ -> {}))
-                .isEqualTo(new WarmUp(Duration.ofSeconds(7), List.of("rising"))).asString()
+        assertThat(WarmUp.of(servers, rates, turn, Duration.ofMinutes(7), _ -> {}))
+                .isEqualTo(new WarmUp(Duration.ofMinutes(7), List.of("rising"))).asString()
                 .contains("rising had NOT settled");
     }
 
