@@ -100,10 +100,23 @@ final class TrainCommand implements Callable<Integer> {
             client.only(REGIONS.get(i % REGIONS.size()).value())
                     .need(ApiRequest.put("/v1/models/training/tags/t" + i, JsonNodes.object().put("value", "x")));
         }
+        register(client);
         for (String command : List.of("status", "region list", "model list", "rollout list", "policy show",
                 "audit verify")) {
             run(files, command.split(" "));
         }
+    }
+
+    /** Registers a version by each API, gives one an alias, and looks it up. */
+    private static void register(ApiClient client) {
+        String mlflow = "/api/2.0/mlflow/";
+        client.need(ApiRequest.post("/v1/models/training/versions",
+                JsonNodes.object().put("version", "1").put("reference", "training:1")).withKey("training"));
+        client.need(ApiRequest.post(mlflow + "model-versions/create",
+                JsonNodes.object().put("name", "training").put("source", "s3://models/training")));
+        client.need(ApiRequest.post(mlflow + "registered-models/alias",
+                JsonNodes.object().put("name", "training").put("alias", "champion").put("version", "1")));
+        client.need(ApiRequest.get(mlflow + "registered-models/alias?name=training&alias=champion"));
     }
 
     private static int run(ClusterFiles files, String... command) {
