@@ -13,10 +13,13 @@ import java.util.function.Supplier;
 /** A state that reads a row once, although finding, ordering and showing an item each ask for it. One thread. */
 final class RecentRows implements RegistryState {
     private static final int MOST = 1024;
+    /** A request about one item reads fewer. Weighing a row costs as much as finding it. */
+    private static final int UNWEIGHED = 12;
 
     private final RegistryState state;
     private final Map<List<?>, Object> results = new HashMap<>();
     private long weight;
+    private long reads;
 
     RecentRows(RegistryState state) {
         this.state = state;
@@ -53,7 +56,7 @@ final class RecentRows implements RegistryState {
         }
         return (R) results.computeIfAbsent(query, _ -> {
             R result = read.get();
-            weight += Weight.of(result);
+            weight += ++reads > UNWEIGHED ? Weight.of(result) : 0;
             return result;
         });
     }
