@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 record WarmUp(Duration each, List<String> rising) {
     /** The last turns, at least so many and so long, are compared with as many before them. */
     private static final int TURNS = 3;
-    private static final Duration SPAN = Duration.ofSeconds(12);
+    private static final Duration SPAN = Duration.ofSeconds(30);
     private static final double NOISE = 1.05;
 
     /** Gives a server each load once. */
