@@ -304,7 +304,7 @@ class Client:
                 return {}
 
         if everywhere:
-            for each in read("/v1/regions", "leaves a region out").get("items", []):
+            for each in read("/v1/regions?models=", "leaves a region out").get("items", []):
                 if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
                     yield f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out"
         if started["state"] == "running":

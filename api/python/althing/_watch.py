@@ -47,7 +47,7 @@ def lines(rollout: Rollout, first_seen: dict[str, float], now: float, loads: Cal
 
 def loads(api: Api, rollout: Rollout, region: str) -> bool:
     """Whether an agent of the region says that it loads the rollout's version."""
-    agents = (agent for answer in api.of_region(region, "/v1/agents") for agent in answer.get("items", []))
+    agents = (agent for answer in api.of_region(region, "/v1/agents?models=") for agent in answer.get("items", []))
     return any((each["model"], each["version"]) == (rollout.model, rollout.version) for agent in agents for each in agent.get("loading", []))
 
 
@@ -93,7 +93,7 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
 
 def _require_present(api: Api, rollout: Rollout, unconfirmed: list[str]) -> None:
     for region in unconfirmed:
-        if api.get(f"/v1/regions/{region}").get("absent"):
+        if api.get(f"/v1/regions/{region}?models=").get("absent"):
             raise RolloutFailed(
                 f"{region} is absent and has not confirmed its latest target; `althing region list` shows what it may serve",
                 rollout,

@@ -13,10 +13,12 @@ import java.util.Optional;
 /**
  * A region with its targets, nodes and agents.
  *
+ * @param moreQuiet how many {@linkplain TargetStatus#quiet quiet} targets with a stable version the caller had left out of {@code serving}
  * @param behind the versions that other regions promoted without it
  * @param advice what to do, if it takes part in no rollout
  */
-public record RegionStatus(@Inline RegionRecord row, RegionAgents agents, List<TargetStatus> serving, List<Node> nodes,
+public record RegionStatus(@Inline RegionRecord row, RegionAgents agents, List<TargetStatus> serving,
+        Optional<Integer> moreQuiet, List<Node> nodes,
         List<Conflict> behind, Optional<String> advice) {
     /** @param voter empty while the node does not replicate */
     public record Node(NodeId node, String peer, boolean leads, Optional<Boolean> voter) {}

@@ -26,6 +26,15 @@ public record TargetStatus(@Inline ServingTarget target, boolean confirmed, Opti
                         .map(_ -> true));
     }
 
+    /** Whether it is confirmed, and has neither a canary nor a fault. */
+    public boolean quiet() {
+        return quiet(target, confirmed);
+    }
+
+    public static boolean quiet(ServingTarget target, boolean confirmed) {
+        return confirmed && target.canary().isEmpty() && target.fault().isEmpty();
+    }
+
     public ModelName model() {
         return target.model();
     }

@@ -7,6 +7,7 @@ import io.althing.registry.values.Weight;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,6 +76,12 @@ final class Selection<T> {
     /** Whether it has a page, and an item that shows that another page follows. */
     boolean full() {
         return first.size() > size;
+    }
+
+    /** The keys with their positions, the first first, as long as they can belong on the page. So few are matched in vain. */
+    Stream<String> inOrder(Stream<Map.Entry<String, String>> placed) {
+        return placed.sorted(Map.Entry.comparingByValue(direction))
+                .takeWhile(each -> !endsBefore(each.getValue(), each.getValue())).map(Map.Entry::getKey);
     }
 
     Optional<String> after() {

@@ -14,6 +14,7 @@ import io.althing.registry.values.Hint;
 import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -109,7 +110,9 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             var staged = new StageCandidates(state, ofModel);
             List<String> first = staged.keys(stages).limit(MANY).toList();
             if (first.size() < MANY) {
-                first.forEach(keyed);
+                selection.inOrder(first.stream().flatMap(
+                        key -> state.get(Table.VERSIONS, key).map(row -> Map.entry(key, position(row))).stream()))
+                        .forEach(keyed);
             } else if (!Index.complete(state) || !listed(state, selection, ofModel, keyed)) {
                 staged.keys(stages).forEach(keyed);
             }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.console.cluster.NodeWatch;
 import io.althing.console.layout.AgentReports;
+import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.web.Peers;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -107,13 +110,24 @@ public final class AgentPages implements AutoCloseable {
 
     /** What agents told this node of late, as the objects of a JSON array. */
     public String told() {
-        return told(_ -> true);
+        return told(_ -> true, Optional.empty());
     }
 
-    String told(Predicate<String> region) {
+    /** @param models those that stay in each page's {@code serving}; empty for all */
+    String told(Predicate<String> region, Optional<List<ModelName>> models) {
         return "[" + String.join(",", own.values().stream()
                 .filter(told -> within(OLD, told.at()) && region.test(told.page().path("region").asText()))
-                .map(told -> told.page().toString()).toList()) + "]";
+                .map(told -> models.map(some -> only(some, told.page())).orElse(told.page()).toString()).toList())
+                + "]";
+    }
+
+    private static JsonNode only(List<ModelName> models, JsonNode page) {
+        Set<String> names = models.stream().map(ModelName::value).collect(Collectors.toSet());
+        ObjectNode shorter = Json.READER.createObjectNode();
+        page.forEachEntry(shorter::set);
+        page.path("serving").valueStream().filter(served -> names.contains(served.path("model").asText()))
+                .forEach(shorter.putArray("serving")::add);
+        return shorter;
     }
 
     /** The other nodes' APIs. */

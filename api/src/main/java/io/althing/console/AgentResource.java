@@ -8,13 +8,16 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.registry.Table;
 import io.althing.registry.region.Genesis;
+import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.store.ActivityLog;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What agents say of themselves, kept in memory for whoever looks, and which other nodes they can use. */
 public final class AgentResource implements Resource {
@@ -31,11 +34,16 @@ public final class AgentResource implements Resource {
 
     @Override
     public void bind(Routes routes) {
-        routes.operation("listAgents", call -> Future.succeededFuture(Answer.bytes("application/json",
-                ("{\"items\":" + pages.told(own::equals) + ",\"guests\":" + pages.told(region -> !region.equals(own))
-                        + "}").getBytes(StandardCharsets.UTF_8))));
+        routes.operation("listAgents", this::list);
         routes.operation("listPeers", this::peers);
         routes.operation("tellAgentStatus", this::tell);
+    }
+
+    private Future<Answer> list(Call call) {
+        Optional<List<ModelName>> models = call.query("models", ModelName::listed);
+        return Future.succeededFuture(Answer.bytes("application/json", ("{\"items\":" + pages.told(own::equals, models)
+                + ",\"guests\":" + pages.told(region -> !region.equals(own), models) + "}")
+                .getBytes(StandardCharsets.UTF_8)));
     }
 
     private Future<Answer> peers(Call call) {

@@ -64,6 +64,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.core.ModelValues;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
@@ -108,6 +109,7 @@ public final class ConsoleResource implements Resource {
     private final RecentRollbacks rollbacks;
     private final NodeWatch nodes;
     private final PastRollouts past = new PastRollouts();
+    private final ModelValues<ModelSummary> summaries = ModelSummary.kept(past);
     private final AuditEntryCodec codec = new AuditEntryCodec();
 
     /**
@@ -137,7 +139,8 @@ public final class ConsoleResource implements Resource {
     public void bind(Routes routes) {
         pages.page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, layout) -> Optional
-                        .of(Overview.of(state, api.store().status().leader(), layout, past).withCards(state)),
+                        .of(Overview.of(state, api.store().status().leader(), layout, past, summaries)
+                                .withCards(state)),
                 page -> page.with(page.layout().agents().ofLate(), latest()).with(cluster(page.layout()))
                         .withRollbacks(rollbacks.newest(api.clock().instant()))));
         routes.operation("listNeeds", this::needs);
@@ -227,7 +230,8 @@ public final class ConsoleResource implements Resource {
             StoreStatus status = api.store().status();
             PageLayout layout = PageLayout.of("", "", api.region(), call.actor(), status).with(reports, List.of());
             List<Need> needs = read(state -> model.map(name -> layout.needs(state, name)).orElseGet(
-                    () -> Overview.of(state, status.leader(), layout, past).with(reports.ofLate(), List.of()).needs()));
+                    () -> Overview.of(state, status.leader(), layout, past, summaries).with(reports.ofLate(), List.of())
+                            .needs()));
             return call.answer(read,
                     Json.object(Map.of("items", Json.array(needs.stream().map(call.wire()::json).toList()))));
         }));

@@ -10,7 +10,6 @@ import io.althing.console.policy.PoliciesPage;
 import io.althing.console.rollout.Journey;
 import io.althing.console.rollout.PastRollouts;
 import io.althing.console.rollout.Promotion;
-import io.althing.console.rollout.RolloutList;
 import io.althing.console.rollout.RolloutPage;
 import io.althing.history.RollbackReport;
 import io.althing.registry.Alarm;
@@ -21,10 +20,10 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.region.RegionAgents;
+import io.althing.registry.rules.core.ModelValues;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
@@ -36,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -85,6 +85,12 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
             serving = List.copyOf(serving);
         }
 
+        private List<Serving> servingBy(List<AgentNews> news) {
+            List<Map<String, String>> told = news.stream().map(AgentNews::withoutCanary)
+                    .filter(models -> !models.isEmpty()).toList();
+            return told.isEmpty() ? serving : serving.stream().map(target -> target.with(told)).toList();
+        }
+
         /** All of a few models. Of many, the first of those that are in trouble or have a canary. */
         public List<Serving> shown() {
             return serving.size() <= MODELS
@@ -117,12 +123,13 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
      */
     public record Serving(String model, String stable, String canary, int share, String trouble, String lingering,
             String nextStep) {
-        private boolean quiet() {
+        boolean quiet() {
             return canary.isEmpty() && trouble.isEmpty();
         }
 
-        private Serving with(List<AgentNews> agents) {
-            Stream<String> news = agents.stream().flatMap(agent -> agent.withoutCanary(model).stream())
+        /** @param agents what each serves {@linkplain AgentNews#withoutCanary() without a canary} */
+        private Serving with(List<Map<String, String>> agents) {
+            Stream<String> news = agents.stream().flatMap(agent -> Stream.ofNullable(agent.get(model)))
                     .filter(words -> !canary.isEmpty()
                             || !(trouble.isEmpty() || words.endsWith(" " + stable + " now")));
             return new Serving(model, stable, canary, share, Stream.concat(Stream.of(trouble), news)
@@ -132,25 +139,27 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
 
     /** What the state says; the frame and what happened last come from elsewhere. */
     public static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
-        List<ServingTarget> targets = state.all(Table.TARGETS, "").stream()
-                .filter(target -> state.get(Table.MODELS, target.model().value()).isPresent())
-                .sorted(Comparator.comparing(ServingTarget::model)).toList();
-        List<Lane> lanes = state.all(Table.REGIONS, "").stream()
-                .map(region -> lane(state, region, leader, targets, past))
+        return of(state, leader, layout, past, ModelSummary.kept(past));
+    }
+
+    /** @param summaries kept from one page to the next */
+    static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past,
+            ModelValues<ModelSummary> summaries) {
+        // the words of a need depend on where they are shown
+        List<ModelSummary> models = summaries.in(state).stream()
+                .flatMap(kept -> kept.quiet() ? Stream.of(kept) : ModelSummary.of(state, kept.model(), past).stream())
+                .toList();
+        List<ModelSummary.Place> places = models.stream().flatMap(model -> model.places().stream()).toList();
+        List<Lane> lanes = state.all(Table.REGIONS, "").stream().map(region -> lane(state, region, leader, places))
                 .toList();
         List<Need> needs = new ArrayList<>();
-        targets.stream().filter(target -> target.stable().isPresent() || !target.lingering().isEmpty())
-                .map(ServingTarget::region).distinct().sorted().filter(region -> Presence.present(state, region))
+        places.stream().filter(ModelSummary.Place::hasUsers)
+                .map(ModelSummary.Place::region).distinct().sorted().filter(region -> Presence.present(state, region))
                 .forEach(region -> layout.silence(region).ifPresent(needs::add));
         Alarm.open(state).stream().map(Need::of).forEach(needs::add);
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
-        List<Rollout> shown = Rollout.current(state)
-                .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(state, latest).stream())).distinct()
-                .filter(rollout -> state.get(Table.MODELS, rollout.model().value())
-                        .filter(model -> RolloutList.belongs(rollout, model)).isPresent())
-                .sorted(Comparator.comparing(Rollout::model)).toList();
-        for (Rollout rollout : shown) {
+        for (Rollout rollout : models.stream().flatMap(model -> model.rollouts().stream()).toList()) {
             need(rollout).ifPresent(needs::add);
             if (!rollout.state().ended()) {
                 atPause(state, rollout, now).ifPresent(needs::add);
@@ -164,11 +173,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 journeys.add(Journey.of(state, rollout, now, layout.agents()));
             }
         }
-        targets.stream()
-                .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
-                .forEach(target -> new TargetSummary(state, target, past).need().ifPresent(needs::add));
-        targets.forEach(target -> Dependencies.unmet(state, target)
-                .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
+        places.forEach(place -> place.need().filter(_ -> Presence.present(state, place.region()))
+                .ifPresent(needs::add));
+        models.forEach(model -> needs.addAll(model.unmet()));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
@@ -205,7 +212,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                         Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
                                 .collect(Collectors.joining("; ")),
                         lane.agents(),
-                        lane.serving().stream().map(target -> target.with(news(agents, lane.region()))).toList()))
+                        lane.servingBy(news(agents, lane.region()))))
                         .toList(),
                 rollouts, models, happened, cards, rollbacks);
     }
@@ -259,14 +266,18 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
     }
 
     private static Lane lane(RegistryState state, RegionRecord region, Optional<NodeId> leader,
-            List<ServingTarget> targets, PastRollouts past) {
+            List<ModelSummary.Place> places) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
                 .filter(member -> member.region().equals(region.region())).isPresent()),
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
                 state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""),
-                targets.stream().filter(target -> target.region().equals(region.region()))
-                        .map(target -> new TargetSummary(state, target, past))
-                        .filter(summary -> !summary.ofFormerModel()).map(TargetSummary::serving).toList());
+                places.stream().filter(place -> place.region().equals(region.region()))
+                        .flatMap(place -> place.serving().stream()).toList());
+    }
+
+    /** Whether the overview has something to say of the rollout. */
+    static boolean tellsOf(RegistryState state, Rollout rollout) {
+        return !rollout.ended(state) || need(rollout).isPresent() || unrecovered(state, rollout).isPresent();
     }
 
     private static Optional<Need> need(Rollout rollout) {

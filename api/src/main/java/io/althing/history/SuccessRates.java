@@ -119,10 +119,12 @@ final class SuccessRates {
         rollouts.forEach(ended -> places.computeIfAbsent(ended.model(), model -> new TreeSet<>())
                 .addAll(ended.promoted().keySet()));
         rollbacks.forEach(back -> places.computeIfAbsent(back.model(), model -> new TreeSet<>()).add(back.region()));
+        Map<ModelName, List<Ended>> endedOf = rollouts.stream().collect(Collectors.groupingBy(Ended::model));
+        Map<ModelName, List<Rollback>> backOf = rollbacks.stream().collect(Collectors.groupingBy(Rollback::model));
         List<SuccessRate> rates = new ArrayList<>();
         places.forEach((model, regions) -> {
-            List<Ended> ended = rollouts.stream().filter(r -> r.model().equals(model)).toList();
-            List<Rollback> back = rollbacks.stream().filter(r -> r.model().equals(model)).toList();
+            List<Ended> ended = endedOf.getOrDefault(model, List.of());
+            List<Rollback> back = backOf.getOrDefault(model, List.of());
             rates.add(SuccessRate.of(model, Optional.empty(), count(ended.stream(), Ended::good),
                     count(back.stream(), Rollback::good)));
             regions.forEach(region -> rates.add(SuccessRate.of(model, Optional.of(region),

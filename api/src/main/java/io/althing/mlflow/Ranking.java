@@ -116,6 +116,10 @@ final class Ranking {
                 .map(Index.Dated::key);
     }
 
+    Comparator<Place> order() {
+        return order;
+    }
+
     int size() {
         return size;
     }

@@ -2,13 +2,16 @@ package io.althing.mlflow;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
+import io.althing.registry.values.Hint;
 import io.althing.registry.values.Weight;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A state that reads a row once, although finding, ordering and showing an item each ask for it. One thread. */
 final class RecentRows implements RegistryState {
@@ -45,6 +48,11 @@ final class RecentRows implements RegistryState {
         return after.isPresent()
                 ? state.keys(table, prefix, after, limit)
                 : once(List.of(table, prefix, limit), () -> state.keys(table, prefix, after, limit));
+    }
+
+    @Override
+    public <T, S> Stream<S> sketches(RowSummary<T, S> sketching, String prefix, Hint hint) {
+        return state.sketches(sketching, prefix, hint);
     }
 
     // a query fixes the type of its result

@@ -4,20 +4,27 @@ import io.althing.audit.json.Json;
 import io.althing.catalog.Prompts;
 import io.althing.http.Answer;
 import io.althing.registry.Index;
+import io.althing.registry.ModelDetails;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
 import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.values.Hint;
 import io.althing.registry.values.ModelName;
 import io.vertx.core.Future;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The searches of models and of versions. */
 final class Searches {
@@ -27,6 +34,10 @@ final class Searches {
     private static final int FEW_MODELS = 1000;
     private static final String RUN = "run_id";
     private static final String SOURCE = "source_path";
+    private static final RowSummary<Model, Map.Entry<ModelName, Long>> CREATIONS = new RowSummary<>(Table.MODELS,
+            model -> Map.entry(model.name(), model.createdAt().toEpochMilli()), _ -> 160);
+    private static final RowSummary<ModelDetails, ModelDetails> DETAILS = new RowSummary<>(Table.MODEL_DETAILS,
+            details -> details, details -> 200 + 2 * details.title().map(String::length).orElse(0));
 
     private final View view;
     private final RegistryState state;
@@ -63,22 +74,43 @@ final class Searches {
 
     private Json findModels() {
         BiConsumer<String, ModelName> offer = (name, model) -> {
-            if (!ranking.passed(name)
-                    && filter.allowsTags(key -> view.tag(model, key))) {
+            if (!ranking.passed(name) && filter.allowsTags(key -> view.tag(model, key))) {
                 ranking.offer(
                         new Ranking.Place(name, 0,
                                 state.get(Table.MODELS, model.value()).orElseThrow().createdAt().toEpochMilli(),
                                 state.get(Table.MODEL_DETAILS, model.value()).orElseThrow().updatedAt().toEpochMilli()),
-                        () -> view.tag(model, Prompts.MARK).equals(Optional.of("true")) == filter.prompts());
+                        () -> wantedKind(model));
             }
         };
-        filter.listedTags().filter(tag -> filter.only(Ranking.NAME).isEmpty())
-                .flatMap(tag -> Index.taggedModels(state, tag.key(), tag.values().getFirst()).stream()).findFirst()
-                .ifPresentOrElse(
-                        tagged -> tagged
-                                .forEach(model -> matchingName(model).ifPresent(name -> offer.accept(name, model))),
-                        () -> eachModel(offer));
+        boolean anyName = filter.only(Ranking.NAME).isEmpty();
+        Optional<List<ModelName>> tagged = filter.listedTags().filter(_ -> anyName)
+                .flatMap(tag -> Index.taggedModels(state, tag.key(), tag.values().getFirst()).stream()).findFirst();
+        if (tagged.isPresent()) {
+            tagged.get().forEach(model -> matchingName(model).ifPresent(name -> offer.accept(name, model)));
+        } else if (anyName && !ranking.byName() && !fewModels()) {
+            offerModelsInOrder();
+        } else {
+            eachModel(offer);
+        }
         return ranking.page("registered_models", place -> view.show(view.model(place.name())), LONGEST);
+    }
+
+    /** Sorts the models' sketches, so that only those of the page are read. Details may outlast their model. */
+    private void offerModelsInOrder() {
+        Map<ModelName, Long> created = new HashMap<>();
+        state.sketches(CREATIONS, "", Hint.words("")).forEach(model -> created.put(model.getKey(), model.getValue()));
+        var _ = state.sketches(DETAILS, "", Hint.words("")).filter(details -> names.test(details.called()))
+                .flatMap(details -> Stream.ofNullable(created.get(details.model()))
+                        .map(at -> new Ranking.Place(details.called(), 0, at, details.updatedAt().toEpochMilli())))
+                .sorted(ranking.order()).allMatch(place -> ranking.offer(place, () -> {
+                    ModelName model = ModelName.of(place.name());
+                    return filter.allowsTags(key -> view.tag(model, key)) && wantedKind(model);
+                }));
+    }
+
+    /** Like {@link #ofKind}, from the tags that showing the model reads anyway. */
+    private boolean wantedKind(ModelName model) {
+        return view.tag(model, Prompts.MARK).equals(Optional.of("true")) == filter.prompts();
     }
 
     private Optional<String> matchingName(ModelName model) {

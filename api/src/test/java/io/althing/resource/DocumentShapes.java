@@ -67,7 +67,7 @@ final class DocumentShapes {
         with(region, "nodes", items("NodeStatus"));
         region.getJsonObject("properties").put("advice", new JsonObject().put("type", "string")).put("behind",
                 items("Conflict"));
-        region.getJsonObject("properties").put("agents",
+        region.getJsonObject("properties").put("moreQuiet", new JsonObject().put("type", "integer")).put("agents",
                 new JsonObject().put("$ref", "#/components/schemas/RegionAgents"));
         all.put("RegionStatus", region);
         JsonObject ofModel = records.object(ModelStatus.class, Set.of("row"), NONE);

@@ -80,7 +80,7 @@ public final class FakeRegion implements AutoCloseable {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        String line = exchange.getRequestMethod() + " " + WholeAnswers.shortIds(exchange.getRequestURI().toString());
+        String line = exchange.getRequestMethod() + " " + WholeAnswers.shortIds(whole(exchange.getRequestURI()));
         if (replies.containsKey(line) && replies.get(line).status() == SILENT_STREAM) {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();
@@ -115,6 +115,11 @@ public final class FakeRegion implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Without the parameters that only shorten an answer: the whole one serves, too. */
+    private static String whole(URI address) {
+        return address.toString().replaceAll("(?<=[?&])(models|quiet|names)=[^&]*&?", "").replaceFirst("[?&]$", "");
     }
 
     private static String header(HttpExchange exchange, String name) {

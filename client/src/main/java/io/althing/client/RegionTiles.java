@@ -65,7 +65,7 @@ record RegionTiles(TileSource files, ApiClient client, ApiClient.Place place) im
     /** A checkpoint without a signature stays evidence, unless a proxy is shown to answer in the node's place. */
     private void requireNoMaintenance() throws NoApiException {
         try {
-            client.exchange(place, ApiRequest.get("/v1/regions?consistency=local"));
+            client.exchange(place, ApiRequest.get("/v1/regions?models=&consistency=local"));
         } catch (IOException e) {
             if (e instanceof NoApiException proxy && proxy.maintenance) {
                 throw proxy;

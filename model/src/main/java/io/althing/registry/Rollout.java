@@ -129,6 +129,13 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
                 .distinct().flatMap(named -> at.get(Table.ROLLOUTS, named.rollout().value()).stream());
     }
 
+    /** The same of one model. */
+    public static Stream<Rollout> current(RegistryState at, ModelName model) {
+        return Stream.of(Table.ACTIVE_ROLLOUTS, Table.LATEST_ROLLOUTS)
+                .flatMap(table -> at.get(table, model.value()).stream()).distinct()
+                .flatMap(named -> at.get(Table.ROLLOUTS, named.rollout().value()).stream());
+    }
+
     /** Whether nothing will change it any more: one that was rolled back has ended unless a region still watches its users. */
     public boolean ended(RegistryState at) {
         return ended(state == State.ROLLED_BACK ? at.all(Table.REGION_ROLLOUTS, id + "/") : List.of());

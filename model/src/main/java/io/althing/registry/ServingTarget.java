@@ -7,7 +7,6 @@ import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -130,12 +129,5 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     public ServingTarget on(Probation own) {
         return new ServingTarget(model, region, stable, canary, index, actual, fault, additions, Optional.of(own));
-    }
-
-    /** The region's targets by model, without those of deleted models. */
-    public static List<ServingTarget> in(RegistryState state, Region region) {
-        return TableScan.of(state, Table.TARGETS, "").filter(
-                target -> target.region.equals(region) && state.get(Table.MODELS, target.model.value()).isPresent())
-                .sorted(Comparator.comparing(ServingTarget::model)).toList();
     }
 }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.values.RolloutId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What an agent's page tells and the registry does not know. */
@@ -36,15 +38,22 @@ public record AgentNews(JsonNode page) {
                 + fault).stream()).toList();
     }
 
-    /** What the agent serves of a model that has no canary there, if it has no quorum and so cannot report a rollback. */
-    public Optional<String> withoutCanary(String model) {
+    /** What the agent serves of each model that has no canary there, if it has no quorum and so cannot report a rollback. */
+    public Map<String, String> withoutCanary() {
         return (page.path("link").path("up").asBoolean()
                 ? Stream.<JsonNode>empty()
                 : page.path("serving").valueStream())
-                .filter(served -> served.path("model").asText().equals(model) && !served.has("canary"))
-                .map(served -> (page.has("name") ? "the agent " + page.path("name").asText() : "its agent") + SERVES
-                        + (served.has("stable") ? "only " + served.path("stable").asText() : "nothing") + " now")
-                .findFirst();
+                .filter(served -> !served.has("canary"))
+                .collect(Collectors.toMap(served -> served.path("model").asText(),
+                        served -> (page.has("name") ? "the agent " + page.path("name").asText() : "its agent") + SERVES
+                                + (served.has("stable") ? "only " + served.path("stable").asText() : "nothing")
+                                + " now",
+                        (first, _) -> first));
+    }
+
+    /** The same of one model. */
+    public Optional<String> withoutCanary(String model) {
+        return Optional.ofNullable(withoutCanary().get(model));
     }
 
     /** Whether the rollout's step has lasted so long without a user of one of the versions. Such a region does not pause the rollout. */

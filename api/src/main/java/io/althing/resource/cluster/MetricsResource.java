@@ -9,6 +9,7 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.values.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.Levels;
@@ -18,8 +19,9 @@ import io.micrometer.core.instrument.Tags;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -27,12 +29,14 @@ import java.util.stream.Stream;
 /** {@code /metrics} for Prometheus. What stands in the registry is read afresh at each scrape, from this replica. */
 public final class MetricsResource implements Resource {
     private static final double FULL = 10_000;
+    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
     private final ApiContext api;
     private final AtomicInteger openRollbackVotes = new AtomicInteger();
     private final MultiGauge weights;
     private final MultiGauge held;
     private final RolloutMeters rollouts;
+    private List<Weight> registered = List.of();
 
     public MetricsResource(ApiContext api) {
         this.api = api;
@@ -63,7 +67,7 @@ public final class MetricsResource implements Resource {
         }
     }
 
-    private record Figures(int openRollbackVotes, List<Weight> weights, List<RegionRecord> regions) {}
+    private record Figures(int openRollbackVotes, Optional<List<Weight>> weights, List<RegionRecord> regions) {}
 
     @Override
     public void bind(Routes routes) {
@@ -71,28 +75,35 @@ public final class MetricsResource implements Resource {
     }
 
     private Future<Answer> scrape(Call call) {
-        return call.here(api.store().read(new Consistency.Local(), MetricsResource::figures))
-                .compose(read -> call.aside(() -> text(read.value())))
-                .map(text -> Answer.bytes("text/plain; version=0.0.4; charset=utf-8",
-                        text.getBytes(StandardCharsets.UTF_8)));
+        Set<String> names = call.query("names", text -> Set.copyOf(List.of(text.split(",", -1)))).orElse(Set.of());
+        return call.aside(() -> text(names)).map(text -> Answer.bytes(TEXT, text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Synchronized, because a row is missing while it is replaced. */
-    private synchronized String text(Figures figures) {
+    /**
+     * Synchronized, because a row is missing while it is replaced.
+     *
+     * @param names of the metrics that are wanted; none for all
+     */
+    private synchronized String text(Set<String> names) {
+        boolean weighed = names.isEmpty() || names.contains("althing_target_weight");
+        Figures figures = api.store().read(new Consistency.Local(), state -> figures(state, weighed)).join().value();
         openRollbackVotes.set(figures.openRollbackVotes());
-        List<MultiGauge.Row<?>> rows = new ArrayList<>();
-        figures.weights().forEach(weight -> rows.add(weight.row()));
-        weights.register(rows, true);
+        figures.weights().filter(now -> !now.equals(registered)).ifPresent(now -> {
+            weights.register(now.stream().<MultiGauge.Row<?>>map(Weight::row).toList(), true);
+            registered = now;
+        });
         held.register(figures.regions()
                 .stream().<MultiGauge.Row<?>>map(
                         r -> MultiGauge.Row.of(Tags.of("name", r.region().value()), r.paused() ? 1 : 0))
                 .toList(), true);
         rollouts.count();
-        return api.meters().scrape();
+        return api.meters().scrape(TEXT, names.isEmpty() ? null : names);
     }
 
-    private static Figures figures(RegistryState state) {
-        List<Weight> weights = state.all(Table.TARGETS, "").stream().flatMap(MetricsResource::weights).toList();
+    private static Figures figures(RegistryState state, boolean weighed) {
+        Optional<List<Weight>> weights = weighed
+                ? Optional.of(TableScan.of(state, Table.TARGETS, "").flatMap(MetricsResource::weights).toList())
+                : Optional.empty();
         return new Figures(state.all(Table.OPEN_ROLLBACK_VOTES, "").size(), weights, state.all(Table.REGIONS, ""));
     }
 

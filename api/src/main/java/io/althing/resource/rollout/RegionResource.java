@@ -10,23 +10,16 @@ import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
-import io.althing.http.Wire;
 import io.althing.keys.VerifyingKey;
-import io.althing.registry.Conflict;
-import io.althing.registry.RegionRecord;
-import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
-import io.althing.registry.region.Genesis;
-import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.ViewFeed;
 import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Region;
 import io.althing.resource.paging.Pages;
 import io.althing.resource.paging.Row;
-import io.althing.store.StoreStatus;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Base64;
@@ -35,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Regions, what they serve, and what their agents act upon. */
 public final class RegionResource implements Resource {
@@ -46,9 +40,6 @@ public final class RegionResource implements Resource {
     public RegionResource(ApiContext api) {
         this.api = api;
     }
-
-    private record Whole(RegionRecord row, RegionAgents agents, List<TargetStatus> serving,
-            List<Genesis.Member> members, List<Conflict> behind, Optional<String> advice) {}
 
     @Override
     public void bind(Routes routes) {
@@ -125,39 +116,26 @@ public final class RegionResource implements Resource {
     }
 
     private Future<Answer> list(Call call) {
-        return call.read(state -> state.all(Table.REGIONS, "").stream().map(r -> whole(state, r)).toList())
-                .map(read -> call.answer(read,
-                        Pages.whole(read.value().stream().map(whole -> show(call.wire(), whole)).toList())));
+        var wanted = RegionStatuses.of(call, api.store());
+        Function<List<RegionStatus>, Json> show = regions -> Pages
+                .whole(regions.stream().map(region -> AnswerJson.write(call.wire(), region)).toList());
+        // a rollback asks for no models, and waits behind no list
+        return wanted.models().isPresent()
+                ? call.read(wanted::all).map(read -> call.answer(read, show.apply(read.value())))
+                : call.list(wanted::all, show);
     }
 
     private Future<Answer> get(Call call) {
-        return row(call.path("region", Region::new)).get(call);
+        return row(call.path("region", Region::new), RegionStatuses.of(call, api.store())).get(call);
     }
 
-    private Row<Whole> row(Region region) {
-        return new Row<>("region '" + region + "'",
-                state -> state.get(Table.REGIONS, region.value()).map(r -> whole(state, r)), this::show,
-                whole -> whole.row().revision());
+    private Row<RegionStatus> row(Region region) {
+        return row(region, RegionStatuses.whole(api.store()));
     }
 
-    private static Whole whole(RegistryState state, RegionRecord row) {
-        Region region = row.region();
-        return new Whole(row, state.get(Table.AGENTS, region.value()).orElseGet(() -> RegionAgents.none(region)),
-                ServingTarget.in(state, region).stream().map(target -> TargetStatus.of(state, target)).toList(),
-                state.all(Table.MEMBERS, "").stream().filter(member -> member.region().equals(region)).toList(),
-                Regions.behind(state, region), Regions.advice(state, row));
-    }
-
-    private Json show(Wire wire, Whole whole) {
-        StoreStatus status = api.store().status();
-        return AnswerJson.write(wire, new RegionStatus(whole.row(), whole.agents(), whole.serving(),
-                whole.members().stream().map(member -> node(member, status)).toList(), whole.behind(), whole.advice()));
-    }
-
-    private static RegionStatus.Node node(Genesis.Member member, StoreStatus status) {
-        return new RegionStatus.Node(member.node(), member.peer(), status.leader().equals(Optional.of(member.node())),
-                status.members().stream().filter(known -> known.node().equals(member.node())).findFirst()
-                        .map(StoreStatus.MemberStatus::voter));
+    private static Row<RegionStatus> row(Region region, RegionStatuses wanted) {
+        return new Row<>("region '" + region + "'", state -> wanted.find(state, region), AnswerJson::write,
+                status -> status.row().revision());
     }
 
     private Future<Answer> view(Call call) {

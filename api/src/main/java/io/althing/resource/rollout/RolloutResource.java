@@ -10,6 +10,7 @@ import io.althing.http.Ulids;
 import io.althing.http.Wire;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
+import io.althing.registry.Index;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -19,6 +20,7 @@ import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.rules.RolloutOutcomes;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.core.ModelValues;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.ModelPolicies;
@@ -38,6 +40,10 @@ import java.util.function.BiPredicate;
 /** Rollouts: asked for, watched, approved, moved, stopped; and what regions report of their part. */
 public final class RolloutResource implements Resource {
     private static final Map<String, Json> NO_REASON = Map.of("reason", Json.string(""));
+
+    private final ModelValues<List<Rollout>> underWay = new ModelValues<>((state, model) -> Optional
+            .of(Rollout.current(state, model).filter(rollout -> !rollout.ended(state)).toList())
+            .filter(rollouts -> !rollouts.isEmpty()));
 
     /** What a caller says who resumes a rollout. */
     public record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
@@ -68,15 +74,18 @@ public final class RolloutResource implements Resource {
     private Future<Answer> list(Call call) {
         Optional<ModelName> model = call.query("model", ModelName::new);
         Optional<Boolean> active = call.query("active", RolloutResource::flag);
-        BiPredicate<RegistryState, Rollout> filter = (state,
-                rollout) -> model.filter(m -> !m.equals(rollout.model())).isEmpty()
-                        && active.filter(a -> a == rollout.ended(state)).isEmpty();
-        if (!active.orElse(false)) {
+        boolean onlyActive = active.orElse(false);
+        BiPredicate<RegistryState, Rollout> filter = (state, rollout) -> active.filter(a -> a == rollout.ended(state))
+                .isEmpty();
+        if (model.isEmpty() && !onlyActive) {
             return Pages.of(call, Table.ROLLOUTS, "", filter, Wire::json);
         }
         Pages.Wanted wanted = Pages.Wanted.of(call);
-        return call.list(state -> wanted.byKey(Rollout.current(state).filter(rollout -> filter.test(state, rollout)),
-                rollout -> rollout.id().value()), page -> Pages.items(page, call.wire(), Wire::json));
+        return call.list(state -> wanted.byKey(model
+                .map(name -> (onlyActive ? Rollout.current(state, name) : Index.rollouts(state, name))
+                        .filter(rollout -> filter.test(state, rollout)))
+                .orElseGet(() -> underWay.in(state).stream().flatMap(List::stream)), rollout -> rollout.id().value()),
+                page -> Pages.items(page, call.wire(), Wire::json));
     }
 
     private static boolean flag(String text) {

@@ -27,7 +27,7 @@ public record ClusterPolicies(ActivePolicies active, List<Region> absent, List<R
     /** @param warn told of each absent region whose active policy the API does not give */
     public static ClusterPolicies read(ApiClient client, Consumer<String> warn) {
         ActivePolicies present = Answers.get(client, "/v1/policy-sets/active", ActivePolicies.class);
-        List<RegionStatus> regions = Listing.of(client, "/v1/regions", RegionStatus.class);
+        List<RegionStatus> regions = Listing.of(client, "/v1/regions?models=", RegionStatus.class);
         List<Region> absent = marked(regions, RegionStatus::absent);
         List<RegionPolicy> all = new ArrayList<>(present.regions());
         for (Region region : absent) {

@@ -199,7 +199,7 @@ public final class RollbackNews {
                     .println("where the segment serves nothing, " + segment.as(Segment.class).model()
                             + " answers its users"));
         }
-        read("/v1/regions?consistency=local").filter(ApiResponse::ok).ifPresentOrElse(
+        read("/v1/regions?models=&consistency=local").filter(ApiResponse::ok).ifPresentOrElse(
                 all -> Views.silentAgents(all.items(RegionStatus.class), out),
                 () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
         out.flush();

@@ -59,7 +59,7 @@ record AgentKeys(Members members, Region region, List<Genesis.Member> nodes, Con
 
     private List<AgentPage> reports() {
         try {
-            ApiResponse listed = members.client().only(region.value()).need(ApiRequest.get("/v1/agents"));
+            ApiResponse listed = members.client().only(region.value()).need(ApiRequest.get("/v1/agents?models="));
             return Stream.concat(listed.items(AgentPage.class).stream(),
                     nodes.stream().flatMap(node -> members.agentsOrWarning(node).stream())).toList();
         } catch (UserError e) {

@@ -161,7 +161,8 @@ public final class ClusterOptions {
     }
 
     public ApiResponse readLocally(ApiClient client, String path) {
-        ApiResponse answer = client.newest(ApiRequest.get(path + "?consistency=local"));
+        ApiResponse answer = client
+                .newest(ApiRequest.get(path + (path.contains("?") ? "&" : "?") + "consistency=local"));
         if (answer.stale()) {
             progress("this may be out of date: " + answer.region() + " answers, and has not heard from a leader for "
                     + answer.age().toSeconds() + " s, or is that far behind it");

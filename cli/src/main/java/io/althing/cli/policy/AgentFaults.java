@@ -28,7 +28,7 @@ final class AgentFaults {
 
     private static List<String> at(ApiClient client, ApiClient.Place place) {
         try {
-            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/agents").briefly());
+            ApiResponse answer = client.asking(List.of(place)).send(ApiRequest.get("/v1/agents?models=").briefly());
             return answer.ok()
                     ? answer.items(AgentPage.class).stream().flatMap(agent -> lines(agent).stream()).toList()
                     : List.of();

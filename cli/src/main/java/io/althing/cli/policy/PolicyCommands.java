@@ -272,7 +272,7 @@ public final class PolicyCommands {
     }
 
     private static void candidate(ApiClient client, PolicySet set, PrintWriter out) {
-        List<Region> voters = Listing.of(client, "/v1/regions", RegionStatus.class).stream()
+        List<Region> voters = Listing.of(client, "/v1/regions?models=", RegionStatus.class).stream()
                 .filter(region -> !region.absent()).map(RegionStatus::region).toList();
         List<PolicySet.PolicyVote> votes = set.votes().stream().filter(vote -> voters.contains(vote.region())).toList();
         out.println("policy set " + set.number() + " is proposed; accepted by "

@@ -155,7 +155,8 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
     /** Requests a second at the agent that passes the steps: the leader, which hands over if it has no users. Empty if nobody tells of any. */
     private Optional<Double> traffic(Region region) {
         try {
-            return client.only(region.value()).need(ApiRequest.get("/v1/agents").briefly()).items(AgentPage.class)
+            return client.only(region.value()).need(ApiRequest.get("/v1/agents?models=" + model).briefly())
+                    .items(AgentPage.class)
                     .stream()
                     .sorted(AgentPage.LEADER_FIRST).flatMap(agent -> agent.serving().stream())
                     .filter(served -> served.model().equals(model))

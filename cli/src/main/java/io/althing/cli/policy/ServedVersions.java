@@ -27,7 +27,8 @@ record ServedVersions(SortedMap<Region, VersionId> stable, SortedMap<Region, Ver
         var stable = new TreeMap<Region, VersionId>();
         var monitored = new TreeMap<Region, VersionId>();
         Map<RolloutId, Boolean> monitors = new HashMap<>();
-        for (RegionStatus region : client.need(ApiRequest.get("/v1/regions")).items(RegionStatus.class)) {
+        for (RegionStatus region : client.need(ApiRequest.get("/v1/regions?models=" + model))
+                .items(RegionStatus.class)) {
             for (TargetStatus target : region.serving()) {
                 if (target.model().equals(model) && target.stable().isPresent()) {
                     stable.put(region.region(), target.stable().get());

@@ -35,7 +35,8 @@ final class AgentWaits {
     /** None if they cannot be asked. */
     static List<AgentPage> agents(ApiClient client, Region region) {
         try {
-            return client.only(region.value()).need(ApiRequest.get("/v1/agents").briefly()).items(AgentPage.class);
+            return client.only(region.value()).need(ApiRequest.get("/v1/agents?models=").briefly())
+                    .items(AgentPage.class);
         } catch (UserError _) {
             return List.of();
         }

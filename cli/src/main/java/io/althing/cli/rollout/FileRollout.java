@@ -158,14 +158,16 @@ public record FileRollout(Path path, RequestedRollout asked, Blob file, String a
 
     /** Whether the file does not ask for the region now: it names none, and this one is on hold, absent or removed. */
     boolean spares(ApiClient client, Region region) {
-        return asked.regions().isEmpty() && Answers.find(client, "/v1/regions/" + region, RegionStatus.class)
-                .map(RegionStatus::idle).orElse(true);
+        return asked.regions().isEmpty()
+                && Answers.find(client, "/v1/regions/" + region + "?models=", RegionStatus.class)
+                        .map(RegionStatus::idle).orElse(true);
     }
 
     /** A rollout that names no regions goes without those that are on hold or absent. */
     private boolean leavesOut(ApiClient client, Region region) {
-        return asked.regions().isEmpty() && Answers.find(client, "/v1/regions/" + region, RegionStatus.class)
-                .filter(RegionStatus::idle).isPresent();
+        return asked.regions().isEmpty()
+                && Answers.find(client, "/v1/regions/" + region + "?models=", RegionStatus.class)
+                        .filter(RegionStatus::idle).isPresent();
     }
 
     /** The rollouts with the file's version and reason. */
@@ -293,7 +295,8 @@ public record FileRollout(Path path, RequestedRollout asked, Blob file, String a
 
     private Stream<Region> regions(ApiClient client) {
         return asked.regions().isEmpty()
-                ? Listing.of(client, "/v1/regions", RegionStatus.class).stream().filter(region -> !region.idle())
+                ? Listing.of(client, "/v1/regions?models=", RegionStatus.class).stream()
+                        .filter(region -> !region.idle())
                         .map(RegionStatus::region)
                 : asked.regions().stream();
     }

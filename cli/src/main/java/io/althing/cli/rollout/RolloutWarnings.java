@@ -31,7 +31,7 @@ final class RolloutWarnings {
 
     static void ofIdleRegions(ClusterOptions cluster, ApiClient client) {
         try {
-            client.need(ApiRequest.get("/v1/regions").briefly()).items(RegionStatus.class).stream()
+            client.need(ApiRequest.get("/v1/regions?models=").briefly()).items(RegionStatus.class).stream()
                     .filter(RegionStatus::idle)
                     .forEach(region -> cluster.progress("warning: " + region.region()
                             + " is absent or on hold, so the rollout leaves it out"));

@@ -282,7 +282,8 @@ final class RolloutWatch {
 
     /** An absent region may never confirm. */
     private void requirePresent(ApiClient client, Region region) {
-        if (withinLimit(() -> client.need(ApiRequest.get("/v1/regions/" + region))).as(RegionStatus.class).absent()) {
+        if (withinLimit(() -> client.need(ApiRequest.get("/v1/regions/" + region + "?models="))).as(RegionStatus.class)
+                .absent()) {
             throw new UserError(ExitCode.REFUSED, region
                     + " is absent and has not confirmed its latest target; `althing region list` shows what it may serve");
         }
@@ -347,7 +348,8 @@ final class RolloutWatch {
     /** Not if the region's agents cannot be asked. */
     private static boolean loads(ApiClient client, Region region, Rollout rollout) {
         try {
-            return client.only(region.value()).need(ApiRequest.get("/v1/agents").briefly()).items(AgentPage.class)
+            return client.only(region.value()).need(ApiRequest.get("/v1/agents?models=").briefly())
+                    .items(AgentPage.class)
                     .stream()
                     .anyMatch(agent -> agent.loading().contains(new VersionRef(rollout.model(), rollout.version())));
         } catch (UserError _) {

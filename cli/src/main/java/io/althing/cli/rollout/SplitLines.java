@@ -14,7 +14,7 @@ final class SplitLines {
     /** Of the agents of the client's one node; none if it does not say. */
     static List<String> at(ApiClient client) {
         try {
-            ApiResponse answer = client.send(ApiRequest.get("/v1/agents").briefly());
+            ApiResponse answer = client.send(ApiRequest.get("/v1/agents?models=").briefly());
             return answer.ok() ? of(answer.items(AgentPage.class)) : List.of();
         } catch (UserError _) {
             return List.of();

@@ -37,6 +37,8 @@ public final class StatusCommand implements Callable<Integer> {
     private static final int NEEDS = 6;
     private static final int ROWS = 12;
     private static final Duration LATE = Duration.ofSeconds(2);
+    private static final String FIGURES = "/metrics?names=althing_clock_ahead_seconds,althing_replicas_differ,"
+            + "althing_disk_low,althing_disk_free_bytes";
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -147,7 +149,7 @@ public final class StatusCommand implements Callable<Integer> {
     /** What the alerts read; it has no figures if the node does not show them to this caller. */
     private static String metrics(ApiClient region) {
         try {
-            return new String(region.send(ApiRequest.get("/metrics")).body(), StandardCharsets.UTF_8);
+            return new String(region.send(ApiRequest.get(FIGURES)).body(), StandardCharsets.UTF_8);
         } catch (UserError e) {
             return "";
         }
@@ -204,7 +206,8 @@ public final class StatusCommand implements Callable<Integer> {
 
     private void serving(ApiClient client) {
         try {
-            List<RegionStatus> regions = cluster.readLocally(client, "/v1/regions").items(RegionStatus.class);
+            List<RegionStatus> regions = cluster.readLocally(client, all ? "/v1/regions" : "/v1/regions?quiet=" + ROWS)
+                    .items(RegionStatus.class);
             cluster.out().println();
             Views.serving(regions, all ? Integer.MAX_VALUE : ROWS, cluster.out());
         } catch (ApiProblemException e) {

@@ -75,8 +75,9 @@ public final class Members {
         return get("/v1/regions/" + region).as(RegionStatus.class);
     }
 
+    /** Without what they serve. */
     public List<RegionStatus> regions() {
-        return get("/v1/regions").items(RegionStatus.class);
+        return get("/v1/regions?models=").items(RegionStatus.class);
     }
 
     /** In a cluster of one region, the only listed node may be the one that is gone. The machine that answers is asked first from now on. */

@@ -185,14 +185,16 @@ public final class Views {
         TextTable table = new TextTable("REGION", "MODEL", "STABLE", "CANARY", "WEIGHT", "CONFIRMED");
         Consumer<TargetStatus> row = s -> table.row(s.region(), s.model(), orDash(s.stable()),
                 orDash(s.canary().map(CanaryShare::version)), share(s), actual(s.target()));
-        if (all.size() > rows) {
-            all.stream().filter(target -> !quiet(target))
+        if (all.size() + regions.stream().mapToInt(Views::moreQuiet).sum() > rows) {
+            all.stream().filter(target -> !target.quiet())
                     .sorted(Comparator.comparing(TargetStatus::confirmed).thenComparing(TargetStatus::model))
                     .limit(rows)
                     .forEach(row);
             table.print(out, "no model has a canary, a fault or an unconfirmed change");
-            regions.forEach(region -> out.println(region.region() + " serves " + region.served().size() + " models, "
-                    + region.serving().stream().filter(target -> quiet(target) && target.stable().isPresent()).count()
+            regions.forEach(region -> out.println(region.region() + " serves "
+                    + (region.served().size() + moreQuiet(region)) + " models, "
+                    + (region.serving().stream().filter(target -> target.quiet() && target.stable().isPresent()).count()
+                            + moreQuiet(region))
                     + " without a canary or a fault"));
             out.println("`althing status --all` lists every model");
             return;
@@ -207,8 +209,8 @@ public final class Views {
         ProbationLines.print(all, out);
     }
 
-    private static boolean quiet(TargetStatus target) {
-        return target.confirmed() && target.canary().isEmpty() && target.target().fault().isEmpty();
+    private static int moreQuiet(RegionStatus region) {
+        return region.moreQuiet().orElse(0);
     }
 
     /** A region confirms without its silent agents, so its confirmation says nothing of their users. */

@@ -1,5 +1,8 @@
 package io.althing.registry.values;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** A model's name, unique in the registry. */
 public record ModelName(String value) implements Comparable<ModelName> {
     private static final int DIGITS = 12;
@@ -31,6 +34,12 @@ public record ModelName(String value) implements Comparable<ModelName> {
 
     public static boolean mayHaveTitle(String name) {
         return name.startsWith("-", name.length() - DIGITS - 1);
+    }
+
+    /** The names in a text that separates them by commas, sorted; none if it is empty. */
+    public static List<ModelName> listed(String text) {
+        return Stream.of(text.split(",", -1)).filter(name -> !name.isEmpty()).map(ModelName::new).distinct().sorted()
+                .toList();
     }
 
     @Override

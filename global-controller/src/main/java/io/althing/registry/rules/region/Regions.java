@@ -11,6 +11,7 @@ import io.althing.registry.Sentences;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.rules.core.Leftovers;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
@@ -39,13 +40,24 @@ public final class Regions {
 
     /** For each model, the good version that most other regions serve and this one does not, unless it was taken back here. */
     public static List<Conflict> behind(RegistryState state, Region region) {
-        List<Conflict> missed = state.all(Table.LATEST_ROLLOUTS, "").stream()
-                .flatMap(latest -> behind(state, region, latest.model(), Map.of()).stream()).toList();
-        if (missed.isEmpty()) {
-            return missed;
-        }
-        return missed.stream().map(Conflict::model)
+        return behind(state, region, TableScan.of(state, Table.TARGETS, "")
+                .collect(Collectors.groupingBy(ServingTarget::model, TreeMap::new, Collectors.toList())));
+    }
+
+    /** The same among some models, each with its targets in all regions. */
+    public static List<Conflict> behind(RegistryState state, Region region,
+            SortedMap<ModelName, List<ServingTarget>> targets) {
+        return targets.entrySet().stream().filter(model -> othersDiffer(region, model.getValue()))
+                .map(Map.Entry::getKey).filter(model -> behind(state, region, model, Map.of()).isPresent())
                 .flatMap(model -> behind(state, region, model, tried(state, region, model)).stream()).toList();
+    }
+
+    /** Whether another region's target names a version that is not the stable one here. */
+    private static boolean othersDiffer(Region region, List<ServingTarget> targets) {
+        Optional<VersionId> own = targets.stream().filter(target -> target.region().equals(region)).findFirst()
+                .flatMap(ServingTarget::stable);
+        return targets.stream().anyMatch(target -> !target.region().equals(region)
+                && (target.canary().isPresent() || (target.stable().isPresent() && !target.stable().equals(own))));
     }
 
     /** The region's newest rollout of each version, by model and version. */
