@@ -14,7 +14,7 @@
 @if(page.lines().isEmpty())<p class="empty">By the regions' reports, nothing was served there.</p>@else
 <div class="wide"><table class="stacked list"><thead><tr><th scope="col">Region</th><th scope="col">Version</th><th scope="col">Share</th><th scope="col">Approved by</th><th scope="col">Proof to download</th></tr></thead><tbody>
 @for(var line : page.lines())!{var period = line.period();}
-<tr><td>${period.region().value()}</td>
+<tr><td>${period.region().value()}@for(var last : page.layout().agents().silentBefore(period.region(), page.at().get()).stream().toList())<div class="doubtful">Not certain: no agent has reported since @template.console.time(at = last)</div>@endfor</td>
 <td><a href="/console/models/${line.model().value()}/versions/${period.version().value()}">${line.model().value()} ${period.version().value()}</a><div class="note">since @template.console.time(at = period.from())</div></td>
 <td data-label="Share">${Words.share(period.weightBasisPoints())}</td>
 <td data-label="Approved by">@if(period.rollout().isPresent())${period.approvedBy().isEmpty() ? "nobody; the policy asked for no approval" : String.join(", ", period.approvedBy())}

@@ -213,8 +213,8 @@ let lastMeant;
 // What the dialog is to say and offer by now. Once the version that it has named is gone, the one in its place may well be good.
 function outlook(button) {
   const [offers, shown] = [offersOf(button), lastMeant];
-  return shown && offers.means && offers.means !== shown && !offers.served.includes(shown)
-    ? {what: `${shown} is not served any more. If another version does harm, press "Roll back" beside it.`, offers: {...offers, means: undefined, choose: true}}
+  return shown && (offers.stop || offers.means && offers.means !== shown) && !offers.served.includes(shown)
+    ? {what: `${shown} is not served any more. If another version does harm, press "Roll back" beside it.`, offers: {...offers, means: undefined, stop: undefined, choose: !offers.stop}}
     : {what: button?.what, offers};
 }
 

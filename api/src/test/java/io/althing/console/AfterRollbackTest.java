@@ -265,7 +265,8 @@ class AfterRollbackTest {
         String id = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v2\"}").json()
                 .getString("id");
 
-        assertThat(region.as(Town.APPROVER).get("/").body()).contains(">Approve<", "/v1/rollouts/" + id + "/approve")
+        assertThat(region.as(Town.APPROVER).get("/").body()).contains(">Approve<", "/v1/rollouts/" + id + "/approve",
+                "in place of v1 (eu-west). Requested by olga")
                 .doesNotContainPattern("althing [a-z]+");
         assertThat(page("/")).contains("press \"Approve\"", ">Abort<").doesNotContain(">Approve<");
         assertThat(region.as(Town.OPERATOR).get("/v1/rollouts/" + id).body()).contains("althing rollout approve " + id);

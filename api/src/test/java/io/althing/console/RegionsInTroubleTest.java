@@ -66,6 +66,15 @@ class RegionsInTroubleTest {
     }
 
     @Test
+    void what_a_silent_region_served_is_in_doubt_only_after_its_last_report() {
+        AgentReports silent = layout(Optional.empty()).agents();
+
+        assertThat(silent.silentBefore(Town.EU, Town.NOON.plusSeconds(1))).contains(Town.NOON);
+        assertThat(silent.silentBefore(Town.EU, Town.NOON.minusSeconds(1))).isEmpty();
+        assertThat(layout(Optional.of("\"troubles\": []")).agents().silentBefore(Town.EU, Instant.MAX)).isEmpty();
+    }
+
+    @Test
     void a_node_that_has_just_started_calls_no_agent_silent() {
         assertThat(AgentReports.UNKNOWN.silence(Town.EU)).isEmpty();
     }

@@ -56,6 +56,11 @@ public record AgentReports(List<JsonNode> ofLate, Map<String, Instant> last, boo
         return !heard(region) && (complete || last(region).isPresent());
     }
 
+    /** The region's last report, if its agents have been silent since before that instant. */
+    public Optional<Instant> silentBefore(Region region, Instant at) {
+        return last(region).filter(last -> silent(region) && last.isBefore(at));
+    }
+
     private Optional<Instant> last(Region region) {
         return last.entrySet().stream().filter(agent -> agent.getKey().startsWith(region + "/"))
                 .map(Map.Entry::getValue).max(Comparator.naturalOrder());

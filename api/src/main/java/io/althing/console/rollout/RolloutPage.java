@@ -9,12 +9,14 @@ import io.althing.console.layout.StoryLine;
 import io.althing.history.Difference;
 import io.althing.history.LogEntry;
 import io.althing.history.RollbackReport;
+import io.althing.page.People;
 import io.althing.page.Words;
 import io.althing.registry.Clock;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
@@ -188,6 +190,19 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
         recall.flatMap(RollbackButtons::main).filter(main -> !notes.isEmpty()).ifPresent(
                 main -> notes.add("For a segment, the roles must also hold for its main model " + main + "."));
         return notes;
+    }
+
+    /** What the action's dialog is about. An approver may press it on the overview, which has no more than the version's name. */
+    public String subject(Action action) {
+        Rollout rollout = journey.rollout();
+        return rollout.model() + " " + rollout.version() + (action.path().endsWith("/approve")
+                ? " in " + Sentences.names(rollout.scope())
+                        + replaced.stream()
+                                .map(before -> ", in place of " + before.version() + " (" + before.regions() + ")")
+                                .collect(Collectors.joining())
+                        + ". Requested by " + People.requester(rollout)
+                        + (rollout.reason().isEmpty() ? "" : ": " + rollout.reason())
+                : "");
     }
 
     /** What the dialog says before the action is sent; empty if its name says enough. */
