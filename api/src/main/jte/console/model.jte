@@ -47,11 +47,12 @@
 @for(var segment : page.segments().own())<p><a href="/console/models/${segment.servedBy().value()}">${segment.servedBy().value()}</a>: users whose ${segment.attribute()} is ${String.join(" or ", segment.values())}</p>@endfor</section>
 @endif
 @if(!page.chart().wide().isEmpty())
-<section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure>
+<section aria-labelledby="history"><h2 id="history">What most users got</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure>
+<p class="note">Smaller canaries are not drawn. Look up a time to see every version and its share.</p>
 <form autocomplete="off" class="search narrow" action="/console/served"><input type="hidden" name="model" value="${page.model().name().value()}">
 <label>Served at (UTC) <input name="at" placeholder="14:27:40" required></label><button>Look up</button></form>
 <details id="bands"><summary>The newest bands as a list</summary>
-<p class="note">A band has the version that most users got. A region's first band may have begun before the chart. For all times and shares: <code>althing model history ${page.entry().model().name().value()}</code></p>
+<p class="note">A region's first band may have begun before the chart. For all times and shares: <code>althing model history ${page.entry().model().name().value()}</code></p>
 <ul>@for(var change : page.chart().changes())<li>@template.console.time(at = change.at()) ${change.region()}: ${change.version().map(Object::toString).orElse("no version")}</li>@endfor</ul></details></section>
 @endif
 @if(!page.rates().isEmpty())

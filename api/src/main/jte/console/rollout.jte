@@ -41,7 +41,7 @@
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
 <p class="note">A region rolls back by itself when its evidence of harm crosses the dashed bound.</p>
-<details id="reading"><summary>How to read the figures</summary><p class="note">A rate is the share of users whom the version failed. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It is an average, so it hardly shows harm that began late. A quantile's difference is of the present step alone, while its values and counts are of the whole rollout. Below it is an approximate 95 % range, which allows for repeated checks. Verdicts use another test, so a step can pass while the range still exceeds its margin.</p></details>
+<details id="reading"><summary>How to read the figures</summary><p class="note"> The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It is an average, so it hardly shows harm that began late. A quantile's difference is of the present step alone, while its values and counts are of the whole rollout. Below it is an approximate 95 % range, which allows for repeated checks. Verdicts use another test, so a step can pass while the range still exceeds its margin.</p></details>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>

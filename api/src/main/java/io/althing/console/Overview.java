@@ -156,6 +156,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         places.stream().filter(ModelSummary.Place::hasUsers)
                 .map(ModelSummary.Place::region).distinct().sorted().filter(region -> Presence.present(state, region))
                 .forEach(region -> layout.silence(region).ifPresent(needs::add));
+        layout.agents().failures(_ -> true).forEach(needs::add);
         Alarm.open(state).stream().map(Need::of).forEach(needs::add);
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());

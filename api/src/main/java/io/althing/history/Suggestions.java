@@ -6,6 +6,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Vote;
 import io.althing.registry.command.Event;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.RegionPolicy;
@@ -220,13 +221,14 @@ final class Suggestions {
                 .filter(region -> rows.votes().stream().noneMatch(cast -> cast.region().equals(region))).toList();
     }
 
-    /** Regions that served the version and found no harm, because nobody told them of wrong answers. */
+    /** Regions that served the version and found no harm, because nobody told them of wrong answers. A language model's answers have no labels. */
     private List<Suggestion> blind() {
         List<Region> openers = events(story, Event.RollbackVoteOpened.class)
                 .flatMap(opened -> opened.opener().stream()).toList();
         Map<String, List<Region>> blind = judging().filter(this::served)
                 .distinct().sorted().filter(region -> !openers.contains(region))
-                .filter(region -> !metrics(region).contains(ACCURACY))
+                .filter(region -> metrics(region).stream()
+                        .noneMatch(name -> name.equals(ACCURACY) || MetricNames.MEASURED.contains(name)))
                 .collect(Collectors.groupingBy(region -> names(metrics(region)), TreeMap::new, Collectors.toList()));
         return blind.entrySet().stream().map(group -> new Suggestion(
                 ACCURACY + " was not among the metrics by which " + names(group.getValue()) + " judged " + version

@@ -239,7 +239,7 @@ class AfterRollbackTest {
         region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(FIGURES, Town.V1, new VersionId("old")));
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "a namesake", "olga"));
 
-        assertThat(page("/console/models/figures")).contains("It was named", "What served where", "eu-west: old",
+        assertThat(page("/console/models/figures")).contains("It was named", "What most users got", "eu-west: old",
                 "eu-west: v2", "eu-west: deprecated", "2 of 2");
         assertThat(page("/console/models/figures/versions/old")).contains(first, "deprecated");
         assertThat(page("/console/rollouts?model=figures")).contains(first, rolloutOf("v2"));
@@ -252,7 +252,7 @@ class AfterRollbackTest {
         assertThat(api("/v1/models/figures/history").getJsonArray("items"))
                 .extracting(period -> ((JsonObject) period).getString("version"))
                 .containsExactlyInAnyOrder("v2", "old");
-        assertThat(page(MODEL)).doesNotContain("What served where");
+        assertThat(page(MODEL)).doesNotContain("What most users got");
         assertThat(versions("/v1/search/versions?model=figures&stage=deprecated")).containsExactly("v2", "old");
         assertThat(versions("/v1/search/versions?model=figures&stage=training")).isEmpty();
         assertThat(api("/v1/models/figures/versions").encode()).contains("deprecated").doesNotContain("training");

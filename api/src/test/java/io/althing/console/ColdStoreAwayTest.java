@@ -50,7 +50,7 @@ class ColdStoreAwayTest {
                     "<b>v1</b>", ">Roll back<", ">ap-south");
 
             away = false;
-            assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).contains("What served where")
+            assertThat(region.as(Town.OPERATOR).get("/console/models/digits").body()).contains("What most users got")
                     .doesNotContain("cannot be read");
         }
     }

@@ -180,7 +180,7 @@ class ListsTest {
 
     @Test
     void a_new_model_does_not_inherit_the_rollouts_of_its_name() {
-        assertThat(page("/console/models/digits")).contains("What served where", "Success in the last");
+        assertThat(page("/console/models/digits")).contains("What most users got", "Success in the last");
         region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"retired\"}");
         Moves.confirm(region, Town.AP);
         assertThat(page("/console/models/digits/rename")).contains("only by an admin");
@@ -190,7 +190,7 @@ class ListsTest {
         region.propose(Town.ADMIN, new Command.CreateModel(Town.DIGITS, "", "bob"));
 
         for (String address : List.of("models", "models/digits", "rollouts?owner=bob", "rollouts?model=digits")) {
-            assertThat(page("/console/" + address)).doesNotContain(FIRST, "What served where", "Success in the last");
+            assertThat(page("/console/" + address)).doesNotContain(FIRST, "What most users got", "Success in the last");
         }
         assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1", FIRST);
         assertThat(page("/console/rollouts?model=figures")).doesNotContain("An earlier model");

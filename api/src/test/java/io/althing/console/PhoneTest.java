@@ -59,7 +59,7 @@ class PhoneTest {
                     .asInt()).as("pixels out of sight").isZero();
             browser.requireAccessible("rollout with charts");
             browser.follow("digits");
-            assertThat(browser.text()).contains("What served where");
+            assertThat(browser.text()).contains("What most users got");
             browser.requireAccessible("model with its chart");
         }
     }

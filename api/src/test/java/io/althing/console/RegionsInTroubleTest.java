@@ -75,6 +75,14 @@ class RegionsInTroubleTest {
     }
 
     @Test
+    void a_model_whose_requests_mostly_fail_needs_a_person() {
+        PageLayout failing = layout(Optional.of("\"failing\": [{\"model\": \"digits\"}]"));
+
+        assertThat(List.of(overview(failing), model(failing))).allSatisfy(page -> assertThat(page)
+                .containsSubsequence("Needs a person", "most requests to digits fail in eu-west"));
+    }
+
+    @Test
     void a_node_that_has_just_started_calls_no_agent_silent() {
         assertThat(AgentReports.UNKNOWN.silence(Town.EU)).isEmpty();
     }

@@ -66,10 +66,12 @@ class StaleDialogTest extends RollbackDialogSetUp {
 
     @Test
     void whoever_is_second_to_take_a_canary_back_is_not_offered_the_stop_of_the_good_version() throws Exception {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
+        Moves.confirm(region, Town.AP);
         Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"version\": \"v2\", \"reason\": \"harm\"}");
-        Town.REGIONS.stream().filter(place -> !place.equals(Town.US)).forEach(place -> Moves.confirm(region, place));
+        Moves.confirm(region, Town.EU);
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
         confirmUntil(ANSWERED);
 

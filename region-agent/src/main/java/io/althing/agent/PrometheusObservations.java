@@ -339,6 +339,11 @@ public final class PrometheusObservations implements Observations {
     }
 
     @Override
+    public boolean mostlyFails(ModelName model) {
+        return parts.own().mostlyFails(model);
+    }
+
+    @Override
     public void forget(ModelName model, RolloutId rollout) {
         parts.own().forget(model, rollout);
         begun.remove(rollout);

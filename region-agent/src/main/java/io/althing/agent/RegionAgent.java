@@ -336,7 +336,7 @@ public final class RegionAgent implements AutoCloseable {
 
     /** The parts of the status for which every model is looked at. */
     private record Census(long at, Map<ModelName, Double> traffic, List<AgentStatus.Probationer> probations,
-            List<AgentStatus.Split> splits, List<String> troubles) {}
+            List<AgentStatus.Split> splits, List<String> troubles, List<ModelName> failing) {}
 
     private Census census(AgentTime now) {
         Set<ModelName> models = executor.placed().all().keySet();
@@ -347,7 +347,8 @@ public final class RegionAgent implements AutoCloseable {
                         models.stream().collect(
                                 Collectors.toUnmodifiableMap(model -> model, parts.observations()::requestsPerSecond)),
                         List.copyOf(executor.probations().shown()), List.copyOf(executor.splits()),
-                        parts.host().troubles().toList())));
+                        parts.host().troubles().toList(),
+                        models.stream().filter(parts.observations()::mostlyFails).sorted().toList())));
         return census.orElseThrow();
     }
 
@@ -374,7 +375,7 @@ public final class RegionAgent implements AutoCloseable {
                         astray(local), segments.troubles(), lease.troubles(policy.good()), all.troubles().stream())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey(), all.probations(),
-                executor.installations().loading(), all.splits());
+                executor.installations().loading(), all.splits(), all.failing());
     }
 
     private Stream<String> astray(LocalState local) {

@@ -42,7 +42,7 @@ import java.util.stream.IntStream;
  *  "probations": [{"model", "version", "rollout", "previous", "until"?, "rescued", "logRollback"}],
  *  "loading": [{"model", "version", "seconds"}],
  *  "splits": [{"model", "router", "sticky"?, "state", "awaited"?, "repairs": [{"at", "found"}]}],
- *  "policyFaults": [], "troubles": []}
+ *  "failing": [{"model"}], "policyFaults": [], "troubles": []}
  * }</pre>
  */
 public final class StatusPage {
@@ -102,6 +102,8 @@ public final class StatusPage {
         ArrayNode splits = page.putArray("splits");
         most(status.splits(), models, own -> own.state().equals(SplitState.SEEN) ? 0 : 1)
                 .forEach(split -> split(splits.addObject(), split));
+        ArrayNode failing = page.putArray("failing");
+        status.failing().stream().limit(models).forEach(model -> failing.addObject().put("model", model.value()));
         ArrayNode faults = page.putArray("policyFaults");
         status.policyFaults().forEach(faults::add);
         ArrayNode troubles = page.putArray("troubles");

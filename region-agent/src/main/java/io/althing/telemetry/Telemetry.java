@@ -106,7 +106,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
         RequestRate rate = rate(key.model());
         return request -> {
             if (request.cause() == TrafficSplit.Cause.BUCKET) {
-                rate.count();
+                rate.count(request.failed());
             }
         };
     }
@@ -210,6 +210,11 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
     /** How many requests a second the model got of late, those of testers left out. */
     public double requestsPerSecond(ModelName model) {
         return rate(model).perSecond(nanoClock.getAsLong());
+    }
+
+    /** Whether most of these requests have failed. */
+    public boolean mostlyFails(ModelName model) {
+        return rate(model).mostlyFails();
     }
 
     RequestRate rate(ModelName model) {

@@ -96,7 +96,7 @@ class StatusPageTest {
                 one.metrics(), one.differences(), one.outlook(), one.counted());
         var busy = new AgentStatus(status.region(), status.at(), status.link(), 1, status.journal(), List.of(),
                 Map.of(), Collections.nCopies(200, old), List.of(), List.of(), Optional.empty(), Optional.empty(),
-                List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of());
         assertThat(StatusPage.forNode(busy)).hasSizeLessThan(1 << 20).contains("{\"check\":1,", "{\"check\":500,");
     }
 
@@ -107,7 +107,7 @@ class StatusPageTest {
         var status = new AgentStatus(new Region("eu-west"), Instant.EPOCH,
                 new AgentStatus.Link(true, 0, Optional.empty()), 1, new AgentStatus.JournalState("id", 0, 0, 0, 0),
                 List.of(served), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(),
-                List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), List.of());
 
         JsonNode canary = new ObjectMapper().readTree(StatusPage.json(status)).at("/serving/0/canary");
 

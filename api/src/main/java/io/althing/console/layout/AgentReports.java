@@ -20,7 +20,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +78,18 @@ public record AgentReports(List<JsonNode> ofLate, Map<String, Instant> last, boo
                 + " until then, send its users to another region", "/console/cluster"));
     }
 
+    /** For each of these models that fails most of its requests somewhere. Also a first version, which no alarm can compare with a past. */
+    public Stream<Need> failures(Predicate<String> model) {
+        Map<String, SortedSet<String>> regions = new TreeMap<>();
+        ofLate.forEach(page -> page.path("failing").valueStream().map(item -> item.path("model").asText()).filter(model)
+                .forEach(
+                        name -> regions.computeIfAbsent(name, _ -> new TreeSet<>()).add(page.path("region").asText())));
+        return regions.entrySet().stream().map(each -> new Need("most requests to " + each.getKey() + " fail in "
+                + String.join(", ", each.getValue())
+                + ". Check its server and the agent's log; if its version is at fault, roll that back",
+                "/console/models/" + Search.encoded(each.getKey())));
+    }
+
     /** That an agent of the region loads the version, in words. */
     public Optional<String> loading(Region region, ModelName model, VersionId version) {
         return items(region, "loading", model).filter(item -> item.path("version").asText().equals(version.value()))
@@ -98,7 +114,7 @@ public record AgentReports(List<JsonNode> ofLate, Map<String, Instant> last, boo
         }).toList();
     }
 
-    /** What needs a person where the model is served: regions and agents that are silent, and alarms. */
+    /** What needs a person where the model is served: regions and agents that are silent, failing requests, and alarms. */
     List<Need> needs(RegistryState state, ModelName model, Function<Region, Optional<Need>> silence) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
         return Stream.of(
@@ -106,6 +122,7 @@ public record AgentReports(List<JsonNode> ofLate, Map<String, Instant> last, boo
                         .flatMap(target -> silence.apply(target.region()).stream()),
                 targets.stream().flatMap(target -> state.get(Table.AGENTS, target.region().value()).stream())
                         .flatMap(agents -> agents.advice().stream()).map(words -> new Need(words, "/console/cluster")),
+                failures(model.value()::equals),
                 state.all(Table.ALARMS, model + "/").stream().filter(Alarm::open).map(Need::of))
                 .flatMap(each -> each).toList();
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What served where, as SVG for wide windows and for phones; empty if nothing did.
+ * What most users got, as SVG for wide windows and for phones; empty if nothing did.
  *
  * @param changes the newest beginnings of bands, newest first: a short band has no room for its name
  */

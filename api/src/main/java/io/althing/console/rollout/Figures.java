@@ -48,7 +48,7 @@ public record Figures(String region, String verdict, String reason, List<String>
     /**
      * One version's trials.
      *
-     * @param rate the share that went badly, or the value of a mean or a quantile; a dash without any
+     * @param rate the metric's own rate, such as the accuracy, or the value of a mean or a quantile; a dash without any
      * @param of what that figure is, before "of" and the number of trials
      */
     public record Arm(long all, String rate, String of) {
@@ -56,7 +56,10 @@ public record Figures(String region, String verdict, String reason, List<String>
             JsonNode own = metric.path(arm);
             long all = own.path("n").asLong();
             if (isRate(metric)) {
-                return new Arm(all, Words.rate(own.path("bad").asLong(), all), "failed");
+                long bad = own.path("bad").asLong();
+                return metric.path("bad").asText().equals("decrease")
+                        ? new Arm(all, Words.rate(all - bad, all), "good")
+                        : new Arm(all, Words.rate(bad, all), "failed");
             }
             return new Arm(all,
                     own.has("value") ? value(metric.path("name").asText(), own.path("value").asDouble()) : "–",

@@ -23,7 +23,7 @@ class FiguresTest {
     void means_and_quantiles_do_not_say_that_the_canary_failed_nobody() throws IOException {
         assertThat(whereLessIsWorse("mean", 0).canary().rate()).isEqualTo("–");
         assertThat(whereLessIsWorse("quantile", 0).canary().rate()).isEqualTo("–");
-        assertThat(whereLessIsWorse("rate", 20).canary().rate()).isEqualTo("10.00 %");
+        assertThat(whereLessIsWorse("rate", 20).canary()).isEqualTo(new Figures.Arm(200, "90.00 %", "good"));
     }
 
     @Test

@@ -132,6 +132,11 @@ public final class ObservationsByModel implements Observations {
     }
 
     @Override
+    public boolean mostlyFails(ModelName model) {
+        return of(model).mostlyFails(model);
+    }
+
+    @Override
     public void forget(ModelName model, RolloutId rollout) {
         of(model).forget(model, rollout);
     }

@@ -33,12 +33,14 @@ import java.util.Optional;
  * @param policyFaults what is wrong with the policy file as it lies on disk, or why the registry refused it; empty if it is good
  * @param troubles what fails now, a sentence each; the agent goes on with everything else
  * @param publicKey of the key with which it signs, in base64
+ * @param failing the models most of whose recent requests have failed
  */
 public record AgentStatus(Region region, Instant at, Link link, long index, JournalState journal,
         List<ActualWeights> serving, Map<ModelName, Double> traffic, List<Analysis> analyses, List<String> policyFaults,
         List<String> troubles, Optional<Member> member, Optional<String> publicKey, List<Probationer> probations,
-        List<Loading> loading, List<Split> splits) {
+        List<Loading> loading, List<Split> splits, List<ModelName> failing) {
     public AgentStatus {
+        failing = List.copyOf(failing);
         splits = List.copyOf(splits);
         loading = List.copyOf(loading);
         probations = List.copyOf(probations);

@@ -158,6 +158,11 @@ public interface Observations {
         return 0;
     }
 
+    /** Whether most of the requests that {@link #requestsPerSecond} counts have failed. */
+    default boolean mostlyFails(ModelName model) {
+        return false;
+    }
+
     /** The rollout's numbers are not needed any more. */
     void forget(ModelName model, RolloutId rollout);
 
@@ -275,6 +280,11 @@ public interface Observations {
             @Override
             public double requestsPerSecond(ModelName model) {
                 return telemetry.requestsPerSecond(model);
+            }
+
+            @Override
+            public boolean mostlyFails(ModelName model) {
+                return telemetry.mostlyFails(model);
             }
 
             @Override
