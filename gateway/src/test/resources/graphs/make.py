@@ -1,4 +1,4 @@
-"""Writes the models of SmallGraphsTest and OnnxWordsTest beside this file. Needs `pip install onnx`."""
+"""Writes the models of SmallGraphsTest, OnnxWordsTest and SharedProcessesTest beside this file. Needs `pip install onnx`."""
 from pathlib import Path
 
 import numpy as np
@@ -90,4 +90,6 @@ write("extended", [node("Add", ["x", "z"], ["sum"]), node("Log", ["sum"], ["y"])
 leaf = {f"nodes_{name}": [0] for name in ("treeids", "nodeids", "featureids", "truenodeids", "falsenodeids")}
 write("three-targets", [node("TreeEnsembleRegressor", ["x"], ["y"], domain=ML, n_targets=3, nodes_modes=["LEAF"], nodes_values=[0.0], **leaf,
                              target_treeids=[0] * 3, target_nodeids=[0] * 3, target_ids=[0, 1, 2], target_weights=[1.0, 2.0, 3.0])],
+      [column], tensor("y", T.FLOAT, ["n", 1]))
+write("pairs", [node("Transpose", ["x"], ["row"]), node("Sub", ["x", "row"], ["gaps"]), node("ReduceMax", ["gaps"], ["y"], axes=[1])],
       [column], tensor("y", T.FLOAT, ["n", 1]))

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -300,7 +301,8 @@ final class Installations {
             return Optional.of(new Failure(e.why(), true));
         } catch (IOException e) {
             return Optional.of(
-                    new Failure(String.valueOf(e.getMessage()), false, e instanceof VersionHost.StillLoading));
+                    new Failure(Objects.requireNonNullElseGet(e.getMessage(), e::toString), false,
+                            e instanceof VersionHost.StillLoading));
         } catch (RuntimeException | Error e) {
             LOG.debug("loading {} {} failed unexpectedly", version.model(), version.version(), e);
             return Optional.of(new Failure(e.toString(), false));

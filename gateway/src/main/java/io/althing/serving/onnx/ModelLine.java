@@ -59,10 +59,10 @@ public final class ModelLine extends ByteToMessageDecoder {
 
     private record Asked(ModelSession session, long at, TimeLimits.Limit limit, Consumer<Answer> deliver) {}
 
-    private record Answered(ModelMessage message, long waited) implements Answer {
+    private record Answered(ModelSession session, ModelMessage message, long waited) implements Answer {
         @Override
         public List<Tensor> outputs() throws InferenceException {
-            return ModelSession.outputs(message);
+            return session.outputs(message);
         }
     }
 
@@ -164,7 +164,7 @@ public final class ModelLine extends ByteToMessageDecoder {
         busySince = now;
         question.limit.close();
         question.session.leave();
-        question.deliver.accept(new Answered(answer, Math.max(0, now - question.at - own)));
+        question.deliver.accept(new Answered(question.session, answer, Math.max(0, now - question.at - own)));
     }
 
     /**

@@ -118,8 +118,8 @@ final class ModelProcess {
         connections.close();
     }
 
-    /** As they were at the first sign of its end. */
-    private synchronized List<ModelSession> suspects() {
+    /** As they were at the first sign of its end or of a hang. */
+    synchronized List<ModelSession> suspects() {
         record Asked(ModelSession session, long since) {}
         if (suspects.isEmpty()) {
             suspects = Optional.of(sessions.stream().filter(ModelSession::busy)
@@ -232,6 +232,7 @@ final class ModelProcess {
         } else if (versions() == 1) {
             kill(why);
         } else {
+            var _ = suspects();
             stuck = true;
             var _ = end.completeOnTimeout(why, LEAVING.toMillis(), TimeUnit.MILLISECONDS);
         }

@@ -38,6 +38,8 @@ final class ModelServer {
     static final int NEVER = 1;
     /** Of the answer to a load: the version cannot be served now. */
     static final int NOT_NOW = 2;
+    /** Of any answer: the version lacks memory, which another version may have taken. The agent then asks again where that cannot be. */
+    static final int CROWDED = 100;
     /** The exit code, which is Java's own for a full heap. */
     static final int NO_MEMORY = 3;
 
@@ -123,8 +125,7 @@ final class ModelServer {
             agent.send(new ModelMessage(0, model.answered().map(question -> TensorBytes.of(number, question))
                     .filter(bytes -> bytes.length <= longest).orElse(new byte[0])));
         } catch (ModelLoadException e) {
-            endIfMemoryIsShared(e);
-            agent.send(ModelMessage.text(e.lasting() ? NEVER : NOT_NOW, e.why()));
+            agent.send(failure(e, e.lasting() ? NEVER : NOT_NOW, e.why()));
         }
     }
 
@@ -136,11 +137,8 @@ final class ModelServer {
         agent.send(new ModelMessage(0, new byte[0]));
     }
 
-    /** Another version may have taken the memory that one lacks. The agent then asks again where that cannot be. */
-    private void endIfMemoryIsShared(Throwable failure) {
-        if (numbers.size() > 1 && OnnxReason.noMemory(failure)) {
-            Runtime.getRuntime().halt(NO_MEMORY);
-        }
+    private ModelMessage failure(Throwable cause, int word, String why) {
+        return ModelMessage.text(numbers.size() > 1 && OnnxReason.noMemory(cause) ? CROWDED : word, why);
     }
 
     /** Answers to questions that came together leave together, but none waits for a question that takes long. */
@@ -180,11 +178,9 @@ final class ModelServer {
                                     + " can be given; ask for fewer rows at once, or give the agent a heap of 32 times the answer"
                                     + " (ALTHING_JVM_OPTS=-Xmx2g allows the most, about 64 MB)");
         } catch (InferenceException e) {
-            endIfMemoryIsShared(e);
-            return ModelMessage.text(word(e.fault()), e.getMessage());
+            return failure(e, word(e.fault()), e.getMessage());
         } catch (RuntimeException | Error e) {
-            endIfMemoryIsShared(e);
-            return ModelMessage.text(word(Fault.MODEL), "the model failed: " + e);
+            return failure(e, word(Fault.MODEL), "the model failed: " + e);
         }
     }
 

@@ -82,6 +82,7 @@ final class ModelSession implements NonBlockingModel {
             byte[] order = TensorBytes.of(number, new WantedVersion(wanted.model(), wanted.version(),
                     VersionFiles.linkAll(wanted.artifact(), shown), wanted.declared()));
             ModelMessage answer = counted(() -> insist(channel -> loaded(channel, order), LOADING));
+            leaveIfCrowded(answer);
             if (answer.word() != 0) {
                 throw answer.word() == ModelServer.NEVER
                         ? new ModelLoadException(wanted.model(), wanted.version(), answer.text())
@@ -211,11 +212,20 @@ final class ModelSession implements NonBlockingModel {
         }
     }
 
-    /** A process cannot excuse its version. */
-    static List<Tensor> outputs(ModelMessage answer) throws InferenceException {
+    private void leaveIfCrowded(ModelMessage answer) throws InferenceException {
+        if (answer.word() == ModelServer.CROWDED && !process.kept()) {
+            ended("it lacked memory there", Blame.SUSPECT);
+            close();
+            throw notHere();
+        }
+    }
+
+    /** A process cannot excuse a version that has it to itself. */
+    List<Tensor> outputs(ModelMessage answer) throws InferenceException {
         if (answer.word() <= 0) {
             return TensorBytes.tensors(answer.bytes());
         }
+        leaveIfCrowded(answer);
         throw new InferenceException(Stream.of(Fault.REQUEST, Fault.LATE)
                 .filter(fault -> ModelServer.word(fault) == answer.word()).findFirst().orElse(Fault.MODEL),
                 answer.text());
@@ -259,8 +269,9 @@ final class ModelSession implements NonBlockingModel {
         hangs = true;
     }
 
+    /** Whether it is among the first that hung: when the whole process stalls, all do. */
     boolean hung() {
-        return hangs;
+        return hangs && process.suspects().contains(this);
     }
 
     /** Whether it is closed, and only kept by a question that does not end. */

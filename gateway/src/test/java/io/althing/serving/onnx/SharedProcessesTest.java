@@ -15,6 +15,7 @@ import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.OipWriter;
+import io.althing.serving.oip.Tensor;
 import io.althing.serving.runtime.Role;
 import io.althing.serving.runtime.WantedVersion;
 import java.nio.file.Files;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Versions that share processes, asked as the gateway asks them. */
@@ -183,6 +186,37 @@ class SharedProcessesTest {
         assertThat(session(neighbour).process().kept()).isFalse();
         stop.set(true);
         assertThat(failures.join()).isEmpty();
+    }
+
+    @Test
+    void a_stall_of_a_whole_process_gives_few_versions_their_own() throws Exception {
+        List<PlacedVersion> all = new ArrayList<>();
+        List<ModelSession> stalled = new ArrayList<>();
+        for (int i = 0; i < 7; i++) {
+            all.add(load(digits, Role.STABLE));
+            stalled.add(session(all.getLast()));
+        }
+        stalled.forEach(ModelSession::enter);
+        stalled.forEach(each -> each.process().overdue(each, "it hangs"));
+        processes.tidy();
+
+        assertThat(all).filteredOn(version -> version.session().orElseThrow().process().kept()).hasSize(4);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_request_that_needs_too_much_memory_fails_alone_and_the_neighbours_stay_where_they_are() throws Exception {
+        PlacedVersion neighbour = load(digits, Role.STABLE);
+        PlacedVersion greedy = load(SmallGraphsTest.file("pairs"), Role.STABLE);
+        ModelSession before = session(neighbour);
+        var manyRows = InferRequest.of(new Tensor.Floats("x", new long[]{40_000, 1}, new float[40_000]));
+
+        assertThat(ask(bed(greedy), manyRows).join()).isNotInstanceOf(Outcome.Answer.class);
+
+        assertThat(session(greedy).process().kept()).isTrue();
+        assertThat(greedy.infer(InferRequest.of(new Tensor.Floats("x", new long[]{2, 1}, new float[2])))).hasSize(1);
+        assertThat(neighbour.session()).contains(before);
+        assertThat(neighbour.infer(rows(1))).hasSize(1);
     }
 
     @Test

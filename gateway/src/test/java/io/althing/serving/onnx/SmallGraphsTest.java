@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ONNX files of one or two operators; {@code graphs/make.py} writes them. */
 class SmallGraphsTest {
-    private static Path file(String graph) throws Exception {
+    static Path file(String graph) throws Exception {
         return Path.of(Objects.requireNonNull(SmallGraphsTest.class.getResource("/graphs/" + graph + ".onnx")).toURI());
     }
 
