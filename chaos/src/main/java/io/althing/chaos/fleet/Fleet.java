@@ -146,8 +146,11 @@ final class Fleet implements AutoCloseable {
 
     private void awaitSuccess(String rollout) {
         uninterrupted(() -> until("rollout " + rollout + " has succeeded", SOON,
-                () -> admin.need(ApiRequest.get("/v1/rollouts/" + rollout)).json().at("/rollout/state").asText()
-                        .equals("succeeded")));
+                () -> state(rollout).equals("succeeded")));
+    }
+
+    private String state(String rollout) {
+        return admin.need(ApiRequest.get("/v1/rollouts/" + rollout)).json().at("/rollout/state").asText();
     }
 
     private void until(String condition, Duration apart, BooleanSupplier holds) throws InterruptedException {
@@ -184,7 +187,8 @@ final class Fleet implements AutoCloseable {
     /** Rolls a new version of the first model out, and gives the time from the request for its emergency rollback until v2 answers. */
     Duration rollBack(String version) throws InterruptedException {
         register(0, version);
-        awaitSuccess(request(0, version));
+        String rollout = request(0, version);
+        awaitSuccess(rollout);
         until(version + " is served", SOON, () -> serves(0, version));
         // an emergency finds the agent at rest
         Thread.sleep(Duration.ofMillis(500));
@@ -192,7 +196,9 @@ final class Fleet implements AutoCloseable {
         write("/v1/models/" + name(0) + "/rollback",
                 JsonNodes.object().put("version", version).put("reason", "a benchmark"));
         until("v2 is back", Duration.ofMillis(1), () -> serves(0, "v2"));
-        return Duration.ofNanos(System.nanoTime() - start);
+        Duration took = Duration.ofNanos(System.nanoTime() - start);
+        until("the rollback is confirmed", SOON, () -> !state(rollout).equals("rolling-back"));
+        return took;
     }
 
     /** The agent with the processes that it has started. */
