@@ -2,30 +2,28 @@
 # Follows docs/start/onnx-model.md and chat-model.md on one `althing up`: saves their Python files and runs their `sh` blocks.
 # Then it runs the `sh` blocks of four everyday guides on what those two left.
 # Usage: chaos/first-guides.sh [FIRST_PORT]     31 ports in a row, from 7700 by default. Ends with 77 if the guides' packages cannot be installed.
-# A stand-in is the chat server, unless LLM_URL and LLM_MODEL name one. The packages go into ALTHING_STACKS or else target/stacks. Needs jq and python3.
+# A stand-in is the chat server, unless LLM_URL and LLM_MODEL name one. The packages go into ALTHING_STACKS or else target/stacks. Needs curl, jq and python3.
 set -euo pipefail
 home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 port=${1:-7700}
-packages=$(mkdir -p "${ALTHING_STACKS:=$home/target/stacks}" && CDPATH='' cd "$ALTHING_STACKS" && pwd)/first-guides
+cache=$(mkdir -p "${ALTHING_STACKS:=$home/target/stacks}" && CDPATH='' cd "$ALTHING_STACKS" && pwd)
 dir=$(mktemp -d)
 cd "$dir"
-export ALTHING_TARGET=$dir/althing-data PYTHONDONTWRITEBYTECODE=1 PATH=$packages/bin:$PATH
+export ALTHING_TARGET=$dir/althing-data PATH=$cache/first-guides/bin:$PATH
 unset ALTHING_TOKEN
 
 finish() {
   local code=$?
   kill $(jobs -p) 2>/dev/null || true
   wait
-  if ((code == 0)); then rm -rf "$dir"; else echo "FAILED; the logs are in $dir" >&2; fi
+  if ((code == 0 || code == 77)); then rm -rf "$dir"; else tail -n 15 up.log althing-data/*/agent.log >&2 || true; echo "FAILED; the logs are in $dir" >&2; fi
 }
 trap finish EXIT
 trap 'exit 1' INT TERM
 
-if [[ ! -e $packages.ok ]]; then
-  wanted=$(grep -ohP '`pip install \K[^`]+' "$home"/docs/start/{onnx,chat}-model.md)
-  python3 -m venv "$packages" && "$packages/bin/python" -m pip install -q --no-compile $wanted || exit 77
-  touch "$packages.ok"
-fi
+source "$home/chaos/stacks/programs.sh"
+need_installed curl jq python3
+need first-guides from_pypi first-guides $(grep -ohP '`pip install \K[^`]+' "$home"/docs/start/{onnx,chat}-model.md)
 
 # As the reader does, put the newest rollout's id in place of ROLLOUT. The pages say that the watch of v2 ends with 1.
 rollout='' version=''
@@ -50,11 +48,24 @@ follow() {
   rm commands.sh
 }
 
-# rolled_back MODEL CAUSE
+# soon PATH CONDITION: waits until the API's answer meets jq's condition, and asks at the console's port of the first region
+soon() {
+  local end=$((SECONDS + 180)) token
+  token=$(jq -r .viewer althing-data/tokens.json)
+  until curl -fsS -m 60 -H "Authorization: Bearer $token" "http://127.0.0.1:$((port + 8))/v1/$1" | jq -en "input | $2" >/dev/null; do
+    ((SECONDS < end)) || { echo "not true in time of $1: $2" >&2; return 1; }
+    sleep 0.5
+  done
+}
+
+# A script types faster than the regions agree on their new policies.
+chat_policies_agreed() { soon policy-sets/active 'all(.regions[]; any(..; . == "chat"))'; }
+
+# rolled_back MODEL METRIC
 rolled_back() {
-  "$home/althing" rollout postmortem "$rollout" | grep -F "$2" >/dev/null
-  "$home/althing" version show "$1" v2 -o json | jq -e .quarantine >/dev/null
-  "$home/althing" model show "$1" -o json | jq -e '[.serving[].stable] == ["v1", "v1", "v1"]' >/dev/null
+  soon "models/$1/versions/v2" .quarantine
+  soon "models/$1/serving" '[.items[] | select(.confirmed and .canary == null) | .stable] == ["v1", "v1", "v1"]'
+  soon "rollouts/$rollout/postmortem" ".rollback | contains(\"found: $2\")"
   echo "$SECONDS s: $1 v2 is rolled back for $2"
 }
 
@@ -67,14 +78,17 @@ fi
 until grep -qs 'Ctrl-C stops' up.log; do kill -0 $up; sleep 0.5; done
 follow start/onnx-model
 rolled_back iris accuracy
-follow start/chat-model
+follow start/chat-model '/^python3 configure.py/a chat_policies_agreed'
 rolled_back chat truncated
 
 follow guides/history s/digits/iris/
 follow guides/audit s/digits/iris/
-cp v1.onnx churn.onnx && cp v1.onnx fraud.onnx && cp v1.json examples.json
+cp v1.onnx churn.onnx
+cp v1.onnx fraud.onnx
+cp v1.json examples.json
 althing model create churn
-althing version register churn v6 churn.onnx --no-wait
+althing version register churn v6 --reference old
 follow guides/models
 althing model create fraud
+althing model create fraud-cards
 follow guides/rollouts

@@ -1,4 +1,4 @@
-# The programs of each stack. Part of chaos/stacks.sh; a function ends it with 77 if one cannot be had.
+# The programs of each stack. Part of chaos/stacks.sh and chaos/first-guides.sh; a function ends them with 77 if one cannot be had.
 
 # need NAME COMMAND...: runs the command unless it has succeeded before, also in a run beside this one.
 need() {

@@ -10,12 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real servers and real clients, by {@code chaos/stacks.sh}. The first run installs them. */
+/** Real servers and real clients, by {@code chaos/stacks.sh} and {@code chaos/first-guides.sh}. The first run installs them. */
 @Tag("long")
 class StacksTest {
     private static final OptionalInt NOT_INSTALLED = OptionalInt.of(77);
@@ -32,6 +33,11 @@ class StacksTest {
         holds(stack, "");
     }
 
+    @Test
+    void the_first_guides_and_the_everyday_ones_hold() throws Exception {
+        passes("the manual", List.of("env", "-u", "LLM_URL", "./first-guides.sh", "" + FreePorts.consecutive(31)));
+    }
+
     @ParameterizedTest
     @CsvSource({"envoy, weights", "haproxy, weights", "envoy, probation", "haproxy, probation"})
     @Tag("soak")
@@ -41,12 +47,16 @@ class StacksTest {
 
     /** Other tests share the machine, so the time of a repair is not judged here. */
     private void holds(String stack, String run) throws Exception {
+        passes(stack,
+                List.of("env", "REPAIR_MILLIS=120000", "./stacks.sh", stack, "" + FreePorts.consecutive(10), run));
+    }
+
+    private void passes(String subject, List<String> command) throws Exception {
         try (var processes = new Processes()) {
-            Processes.Running script = processes.start("stacks", log,
-                    List.of("env", "REPAIR_MILLIS=120000", "./stacks.sh", stack, "" + FreePorts.consecutive(10), run));
+            Processes.Running script = processes.start("stacks", log, command);
             OptionalInt exit = script.exitCode(Duration.ofMinutes(20));
 
-            assumeTrue(!exit.equals(NOT_INSTALLED), stack + " is not tested: " + script.output());
+            assumeTrue(!exit.equals(NOT_INSTALLED), subject + " is not tested: " + script.output());
             assertThat(exit).as(script.output()).hasValue(0);
         }
     }
