@@ -125,7 +125,7 @@ public final class FileFenceStore implements FenceStore {
             take(JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(first));
             int end = (int) first.currentLocation().getByteOffset();
             String[] lines = new String(bytes, end, bytes.length - end, StandardCharsets.UTF_8).split("\n", -1);
-            if (!lines[0].isBlank()) {
+            if (!(fences.size() < MANY ? String.join("", lines) : lines[0]).isBlank()) {
                 throw new IllegalArgumentException("text follows its JSON object");
             }
             torn = lines.length == 1 || !lines[lines.length - 1].isEmpty();
@@ -142,7 +142,7 @@ public final class FileFenceStore implements FenceStore {
         try {
             appended += line.isBlank() ? 0 : take(JSON.readTree(line));
         } catch (JsonProcessingException e) {
-            if (!last || fences.size() < MANY) {
+            if (!last) {
                 throw e;
             }
             torn = true;
