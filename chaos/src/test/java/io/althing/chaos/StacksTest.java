@@ -34,6 +34,7 @@ class StacksTest {
     }
 
     @Test
+    @Tag("soak")
     void the_first_guides_and_the_everyday_ones_hold() throws Exception {
         passes("the manual", List.of("env", "-u", "LLM_URL", "./first-guides.sh", "" + FreePorts.consecutive(31)));
     }
