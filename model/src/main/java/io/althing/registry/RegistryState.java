@@ -10,6 +10,11 @@ public interface RegistryState {
     /** The row under the key, if there is one. */
     <T> Optional<T> get(Table<T> table, String key);
 
+    /** Whether there is a row under the key. */
+    default boolean has(Table<?> table, String key) {
+        return get(table, key).isPresent();
+    }
+
     /**
      * Rows whose key starts with the prefix, in key order.
      *

@@ -130,7 +130,6 @@ public final class RocksKeyValue implements KeyValue {
         }
         using(() -> {
             try (WriteBatch changes = new WriteBatch(BatchBytes.of(batch))) {
-
                 db.write(unsynced, changes);
             }
             return true;

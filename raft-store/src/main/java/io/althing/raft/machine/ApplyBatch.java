@@ -7,6 +7,7 @@ import io.althing.store.LogRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Consecutive committed entries on their way into the state machine, with those who wait for them. */
@@ -71,19 +72,19 @@ final class ApplyBatch<R> {
         return lastTerm;
     }
 
-    /** Applies, and returns what completes the waiters: to be run only if this returns. */
-    Runnable writeTo(ReplicatedStateMachine<R> machine) throws IOException {
+    /** Applies, and returns what completes the waiters, if there are any: to be run only if this returns. */
+    Optional<Runnable> writeTo(ReplicatedStateMachine<R> machine) throws IOException {
         List<R> results = entries.isEmpty() ? List.of() : machine.apply(List.copyOf(entries));
         if (results.size() != entries.size()) {
             throw new IllegalStateException(
                     "the state machine gave " + results.size() + " results for " + entries.size() + " entries");
         }
-        return () -> {
+        return waiters.isEmpty() ? Optional.empty() : Optional.of(() -> {
             for (Waiter<R> waiter : waiters) {
                 @Nullable
                 R result = waiter.position < 0 ? null : results.get(waiter.position);
                 waiter.closure.applied(waiter.index, waiter.term, result);
             }
-        };
+        });
     }
 }

@@ -16,6 +16,7 @@ import io.althing.store.kv.KeyValueFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,10 +78,10 @@ public final class JraftMachine<R> extends StateMachineAdapter {
         }
         try {
             dependencies.events.committed(batch.lastIndex());
-            Runnable completions = batch.writeTo(machine);
+            Optional<Runnable> completions = batch.writeTo(machine);
             dependencies.view.termSeen(batch.lastTerm());
             dependencies.applied.advance(batch.lastIndex());
-            dependencies.results.execute(completions);
+            completions.ifPresent(dependencies.results::execute);
             return true;
         } catch (IOException | RuntimeException | Error e) {
             fence(batch, e);

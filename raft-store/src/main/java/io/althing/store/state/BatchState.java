@@ -49,6 +49,22 @@ public final class BatchState implements RegistryState {
         return (Optional<T>) row(table, key).value();
     }
 
+    @Override
+    public boolean has(Table<?> table, String key) {
+        RowCache.Row row = undecoded(table, key);
+        return row.value().isPresent() || row.bytes().isPresent();
+    }
+
+    /** Decodes a row only when it comes from the store. */
+    private RowCache.Row undecoded(Table<?> table, String key) {
+        RowCache.Slot slot = RowCache.Slot.of(table, key);
+        RowCache.Row known = pending.get(slot);
+        if (known == null) {
+            known = cache.held(slot);
+        }
+        return known == null ? uncached(table, slot) : known;
+    }
+
     private <T> RowCache.Row row(Table<T> table, String key) {
         RowCache.Slot slot = RowCache.Slot.of(table, key);
         RowCache.Row known = pending.get(slot);
@@ -61,7 +77,6 @@ public final class BatchState implements RegistryState {
     /** A command reads some rows repeatedly, which must not count as several reasons to cache them. */
     private <T> RowCache.Row uncached(Table<T> table, RowCache.Slot slot) {
         String key = slot.key();
-
         if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
             read.clear();
             readBytes = 0;
@@ -76,7 +91,7 @@ public final class BatchState implements RegistryState {
 
     /** A row's bytes as the next command would find them; empty if there is no row. */
     public Optional<byte[]> bytes(StateDelta.Change<?> change) {
-        return row(change.table(), change.key()).bytes();
+        return undecoded(change.table(), change.key()).bytes();
     }
 
     @Override

@@ -62,6 +62,12 @@ public final class RowCache {
         return row != null && row.decoded() ? row : null;
     }
 
+    /** The row if it is in the memory, decoded or not. */
+    @Nullable
+    Row held(Slot slot) {
+        return rows.get(slot);
+    }
+
     /** The row, from the memory or from the store. */
     <T> Row get(Table<T> table, String key, Supplier<Optional<byte[]>> load, Function<byte[], T> decode) {
         Slot slot = Slot.of(table, key);
@@ -89,11 +95,13 @@ public final class RowCache {
         }
     }
 
-    /** The row as it was changed. Only its bytes are kept: if it changes again soon, copying its objects in each collection costs more than decoding it. */
+    /**
+     * The row as it was changed. Only its bytes are kept, since copying the objects of many rows in each collection costs more than decoding some. A
+     * table's only row, such as the clock, stays decoded.
+     */
     void put(Slot slot, Row changed) {
-        Row row = new Row(Optional.empty(), changed.bytes());
+        Row row = slot.key().equals(Table.ONLY) ? changed : new Row(Optional.empty(), changed.bytes());
         Row before = rows.replace(slot, row);
-
         if (before != null) {
             bytes += row.size() - before.size();
             trim();

@@ -61,10 +61,10 @@ public final class Quotas {
             List<String> set, List<String> deleted) {
         int more = 0;
         for (String key : Set.copyOf(set)) {
-            more += state.get(table, Table.key(model, key)).isEmpty() ? 1 : 0;
+            more += state.has(table, Table.key(model, key)) ? 0 : 1;
         }
         for (String key : Set.copyOf(deleted)) {
-            more -= state.get(table, Table.key(model, key)).isPresent() ? 1 : 0;
+            more -= state.has(table, Table.key(model, key)) ? 1 : 0;
         }
         return more > 0 && state.exceeds(table, model.value(), MOST - more)
                 ? Optional.of(DecisionContext.invalid(noun, set.getFirst(),
