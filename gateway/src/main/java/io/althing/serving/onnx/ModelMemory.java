@@ -60,6 +60,11 @@ public final class ModelMemory {
         return backends.stream().mapToLong(ModelProcesses::memory).sum();
     }
 
+    /** How many processes fit in half of the limit, but at least a canary's two. The other half stays for the versions that share. */
+    long mostAlone() {
+        return Math.max(2, limit / 2 / ModelProcess.EMPTY_BYTES);
+    }
+
     boolean hasRoom(long bytes) {
         return used() + bytes <= limit;
     }

@@ -253,7 +253,7 @@ public final class ModelProcesses implements ModelRuntime {
     /** Whether the version gets a process of its own now, if it has none for that role yet. */
     boolean getsOwn(WantedVersion wanted, Role role) {
         return barred(wanted) || switch (role) {
-            case COMPARED -> kept(role) < MOST_FOR_COMPARISON;
+            case COMPARED -> kept(role) < Math.min(MOST_FOR_COMPARISON, memory.mostAlone());
             case PROBATION -> now() - loaded >= AFTER_LOADING.toNanos() && kept(role) < MOST_FOR_PROBATION
                     && memory.hasRoom(2 * ModelProcess.EMPTY_BYTES);
             case STABLE, RESERVE -> false;

@@ -241,6 +241,20 @@ class SharedProcessesTest {
     }
 
     @Test
+    void many_canaries_leave_room_for_the_other_versions() throws Exception {
+        memory.limit(5 * ModelProcess.EMPTY_BYTES);
+        PlacedVersion idle = load(digits, Role.STABLE);
+        for (int i = 0; i < 6; i++) {
+            load(digits, Role.COMPARED);
+        }
+        now.addAndGet(MINUTE.toNanos());
+        processes.tidy();
+
+        assertThat(idle.loading()).isFalse();
+        assertThat(javas()).hasSize(3);
+    }
+
+    @Test
     void a_large_rollback_target_is_loaded_whenever_its_stable_version_is(@TempDir Path large) throws Exception {
         Files.write(large.resolve("weights"), new byte[17 << 20]);
         PlacedVersion stable = load(digits, Role.STABLE);
