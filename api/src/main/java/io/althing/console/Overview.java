@@ -152,11 +152,14 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         List<ModelSummary.Place> places = models.stream().flatMap(model -> model.places().stream()).toList();
         List<Lane> lanes = state.all(Table.REGIONS, "").stream().map(region -> lane(state, region, leader, places))
                 .toList();
+        // what users feel comes before what waits for a decision
         List<Need> needs = new ArrayList<>();
         places.stream().filter(ModelSummary.Place::hasUsers)
                 .map(ModelSummary.Place::region).distinct().sorted().filter(region -> Presence.present(state, region))
                 .forEach(region -> layout.silence(region).ifPresent(needs::add));
         layout.agents().failures(_ -> true).forEach(needs::add);
+        places.forEach(place -> place.need().filter(_ -> Presence.present(state, place.region()))
+                .ifPresent(needs::add));
         Alarm.open(state).stream().map(Need::of).forEach(needs::add);
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
@@ -174,8 +177,6 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 journeys.add(Journey.of(state, rollout, now, layout.agents()));
             }
         }
-        places.forEach(place -> place.need().filter(_ -> Presence.present(state, place.region()))
-                .ifPresent(needs::add));
         models.forEach(model -> needs.addAll(model.unmet()));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
