@@ -78,7 +78,8 @@ final class View {
                     .orElseThrow(() -> Refusals.notFound("Latest version not found for model " + name + "."));
         }
         ModelName model = ModelName.of(name);
-        return state.get(Table.ALIASES, Table.key(model, alias))
+        // showing the version needs all of them anyway
+        return state.all(Table.ALIASES, model + "/").stream().filter(row -> row.name().value().equals(alias)).findAny()
                 .map(row -> Pointers.resolved(state, row).orElse(row).version())
                 .or(() -> servedIn(existing(name), alias))
                 .flatMap(version -> state.get(Table.VERSION_DETAILS, Table.key(model, version))).map(this::sound)
