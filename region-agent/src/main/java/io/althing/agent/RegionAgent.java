@@ -52,8 +52,12 @@ public final class RegionAgent implements AutoCloseable {
     private static final int MOST_ROUNDS = 16;
     /** While more models have attention, a pass takes so long that answers are better gathered than taken in one by one. */
     private static final int CROWD = 32;
-    /** With more than a crowd of models, what the status says of each may be so old for each one that there is. */
-    private static final Duration CENSUS_PER_MODEL = Duration.ofMillis(4);
+    /** They gather so many times as long as the last pass took, which leaves the processors to requests and loading. */
+    private static final int GATHERING = 3;
+    private static final Duration MOST_GATHERED = Duration.ofMillis(400);
+    /** With more than a crowd of models, what the status says of each may be so old for each one that there is, up to {@link #MOST_AGED} models. */
+    private static final Duration CENSUS_PER_MODEL = Duration.ofMillis(10);
+    private static final int MOST_AGED = 2000;
 
     private final AgentSettings settings;
     private final AgentParts parts;
@@ -117,24 +121,35 @@ public final class RegionAgent implements AutoCloseable {
                 .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("agent-" + settings.region()).factory());
         thread = Optional.of(own);
         listen(this::wake);
-        var _ = own.scheduleWithFixedDelay(this::pulse, 0, settings.pulse().toMillis(),
+        var _ = own.scheduleWithFixedDelay(this::wake, 0, settings.pulse().toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
     private void wake() {
-        thread.filter(own -> !own.isShutdown() && woken.compareAndSet(false, true))
-                .ifPresent(own -> {
-                    var _ = own.schedule(this::pulse, gatherUntil - System.nanoTime(), TimeUnit.NANOSECONDS);
-                });
+        if (woken.compareAndSet(false, true)) {
+            pulseAfterGathering();
+        }
+    }
+
+    private void pulseAfterGathering() {
+        thread.filter(own -> !own.isShutdown()).ifPresent(own -> {
+            var _ = own.schedule(this::pulse, gatherUntil - System.nanoTime(), TimeUnit.NANOSECONDS);
+        });
     }
 
     private void pulse() {
-        woken.set(false);
         long start = System.nanoTime();
+        if (start - gatherUntil < 0) {
+            // the news came during the last pass
+            pulseAfterGathering();
+            return;
+        }
+        woken.set(false);
         try {
             tick();
             long end = System.nanoTime();
-            gatherUntil = end + (attention.size() > CROWD ? Math.min(end - start, settings.pulse().toNanos()) : 0);
+            gatherUntil = end
+                    + (attention.size() > CROWD ? Math.min(GATHERING * (end - start), MOST_GATHERED.toNanos()) : 0);
         } catch (RuntimeException | Error e) {
             LOG.error("the agent loop of region {} failed; it goes on in a moment. Please report this",
                     settings.region(),
@@ -342,7 +357,8 @@ public final class RegionAgent implements AutoCloseable {
         Set<ModelName> models = executor.placed().all().keySet();
         census = census
                 .filter(last -> models.size() > CROWD
-                        && now.since(last.at()).compareTo(CENSUS_PER_MODEL.multipliedBy(models.size())) < 0)
+                        && now.since(last.at())
+                                .compareTo(CENSUS_PER_MODEL.multipliedBy(Math.min(models.size(), MOST_AGED))) < 0)
                 .or(() -> Optional.of(new Census(now.nanos(),
                         models.stream().collect(
                                 Collectors.toUnmodifiableMap(model -> model, parts.observations()::requestsPerSecond)),

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.http.impl.http2.codec.Http1xUpgradeToH2CHandler;
 import io.vertx.core.http.impl.tcp.Http1xOrH2CHandler;
 import io.vertx.core.impl.transports.NioTransport;
@@ -32,7 +33,8 @@ public final class EventLoops {
                 super.configure(config, domainSocket, server.handler(new Accepted()));
             }
         };
-        return Vertx.builder().withTransport(new TransportInternal("gateway", true, null, transport)).build();
+        return Vertx.builder().with(new VertxOptions().setBlockedThreadCheckInterval(10_000))
+                .withTransport(new TransportInternal("gateway", true, null, transport)).build();
     }
 
     private static final class Accepted extends ChannelInboundHandlerAdapter {

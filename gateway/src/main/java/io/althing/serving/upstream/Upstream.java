@@ -46,7 +46,8 @@ public final class Upstream {
         static final Loop LOOP = loop();
 
         private static Loop loop() {
-            Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true));
+            Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setUseDaemonThread(true)
+                    .setBlockedThreadCheckInterval(10_000));
             return new Loop(((VertxInternal) vertx).createEventLoopContext());
         }
     }
