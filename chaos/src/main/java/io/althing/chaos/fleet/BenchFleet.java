@@ -78,7 +78,7 @@ public final class BenchFleet implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private void fill(Fleet fleet) throws IOException {
+    private void fill(Fleet fleet) throws IOException, InterruptedException {
         fleet.register(models);
         fleet.rollOut(models, "v1");
         fleet.awaitServed(models, "v1");

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,9 +161,11 @@ final class Fleet implements AutoCloseable {
         }).orElseThrow(() -> new UserError(ExitCode.REFUSED, "waited in vain until " + condition));
     }
 
-    /** Asks every model until it answers with the version. */
-    void awaitServed(int models, String version) {
-        each(models, model -> until(name(model) + " is served", SOON, () -> serves(model, version)));
+    /** Asks the models one after the other until each answers with the version: many callers would take the processors from the agent. */
+    void awaitServed(int models, String version) throws InterruptedException {
+        for (int model : IntStream.range(0, models).boxed().sorted(Comparator.comparing(Fleet::name)).toList()) {
+            until(name(model) + " is served", SOON, () -> serves(model, version));
+        }
     }
 
     private boolean serves(int model, String version) {
@@ -179,7 +182,6 @@ final class Fleet implements AutoCloseable {
         processes.kill(List.of(AGENT));
         long start = System.nanoTime();
         startAgent();
-        until(name(0) + " is served", SOON, () -> serves(0, "v2"));
         awaitServed(models, "v2");
         return Duration.ofNanos(System.nanoTime() - start);
     }
