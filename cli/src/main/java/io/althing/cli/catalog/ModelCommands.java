@@ -42,6 +42,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "model", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Create, find, change and delete models.")
 public final class ModelCommands {
+    private static final int SHOWN_VERSIONS = 20;
+
     @Command(description = "Create a model.")
     int create(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Option(names = "--description", defaultValue = "", description = "a description of it") String description,
@@ -159,7 +161,7 @@ public final class ModelCommands {
         return changes.printDeleted(cluster, deletion, with);
     }
 
-    @Command(description = "Show a model, what each region serves of it, and its versions.")
+    @Command(description = "Show a model, what each region serves of it, and its newest versions.")
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model) {
         ApiClient client = cluster.reader();
         String path = "/v1/models/" + model;
@@ -174,7 +176,11 @@ public final class ModelCommands {
             CatalogViews.model(found.as(ModelStatus.class), out);
             FormerNames.lines(FormerNames.of(client, model)).forEach(out::println);
             Views.targets(Answers.items(TargetStatus.class, serving), out);
-            CatalogViews.versions(Answers.items(VersionStatus.class, versions), CatalogViews.NO_VERSIONS, out);
+            List<VersionStatus> all = Answers.items(VersionStatus.class, versions);
+            CatalogViews.versions(all.stream().limit(SHOWN_VERSIONS).toList(), CatalogViews.NO_VERSIONS, out);
+            if (all.size() > SHOWN_VERSIONS) {
+                out.println("`althing version list " + model + "` lists the older ones too");
+            }
         });
     }
 
