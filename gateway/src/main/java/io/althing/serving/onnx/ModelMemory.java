@@ -60,9 +60,9 @@ public final class ModelMemory {
         return backends.stream().mapToLong(ModelProcesses::memory).sum();
     }
 
-    /** How many processes fit in half of the limit, but at least a canary's two. The other half stays for the versions that share. */
-    long mostAlone() {
-        return Math.max(2, limit / 2 / ModelProcess.EMPTY_BYTES);
+    /** How many pairs of empty processes fit in half of the limit; at least one. */
+    long pairs() {
+        return Math.max(1, limit / 4 / ModelProcess.EMPTY_BYTES);
     }
 
     boolean hasRoom(long bytes) {
@@ -72,6 +72,12 @@ public final class ModelMemory {
     /** Whether it is a rollback target that stays loaded as long as its model's stable version does. */
     static boolean staysWithItsModel(PlacedVersion version) {
         return version.role() == Role.RESERVE && version.bytes() > LARGE;
+    }
+
+    /** Whether a shared process would end with it. Starting the next would take far longer than loading a small version. */
+    private static boolean keepsProcess(PlacedVersion version) {
+        return version.bytes() <= LARGE && version.session().map(ModelSession::process)
+                .filter(process -> !process.kept() && process.versions() == 1).isPresent();
     }
 
     /**
@@ -89,7 +95,9 @@ public final class ModelMemory {
                 if (hasRoom(bytes)) {
                     return;
                 }
-                version.unload();
+                if (!keepsProcess(version)) {
+                    version.unload();
+                }
             }
             if (!hasRoom(bytes) && System.nanoTime() - warnAgain >= 0) {
                 warnAgain = System.nanoTime() + BETWEEN_WARNINGS.toNanos();

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +54,6 @@ public final class ModelProcesses implements ModelRuntime {
     private static final int LONGEST_PATH = 70;
     /** So many versions on probation get their own processes. All models may be on probation at once. */
     private static final int MOST_FOR_PROBATION = 8;
-    /** The same for those that are compared. */
-    private static final int MOST_FOR_COMPARISON = 64;
     /** So long a version runs alone when it is first suspected, and twice as long each further time. */
     private static final Duration SUSPICION = Duration.ofMinutes(10);
     private static final Duration CENTURY = Duration.ofDays(36_500);
@@ -72,6 +71,7 @@ public final class ModelProcesses implements ModelRuntime {
     private final Map<Name, Suspicion> suspicions = new ConcurrentHashMap<>();
     /** Held while a shared process is chosen or started, so that one is started for many versions. */
     private final Lock choosing = new ReentrantLock();
+    private final ComparedApart apart = new ComparedApart();
     private final LoadingOrder order = new LoadingOrder();
     private final Semaphore untidy = new Semaphore(0);
     private final AtomicBoolean tidies = new AtomicBoolean();
@@ -253,7 +253,7 @@ public final class ModelProcesses implements ModelRuntime {
     /** Whether the version gets a process of its own now, if it has none for that role yet. */
     boolean getsOwn(WantedVersion wanted, Role role) {
         return barred(wanted) || switch (role) {
-            case COMPARED -> kept(role) < Math.min(MOST_FOR_COMPARISON, memory.mostAlone());
+            case COMPARED -> apart.admits(wanted.model(), memory.pairs(), now());
             case PROBATION -> now() - loaded >= AFTER_LOADING.toNanos() && kept(role) < MOST_FOR_PROBATION
                     && memory.hasRoom(2 * ModelProcess.EMPTY_BYTES);
             case STABLE, RESERVE -> false;
@@ -321,6 +321,8 @@ public final class ModelProcesses implements ModelRuntime {
         try {
             processes.forEach(ModelProcess::measure);
             memory.makeRoom(0, now());
+            apart.follow(versions().filter(version -> version.role() == Role.COMPARED)
+                    .map(version -> version.wanted().model()).collect(Collectors.toSet()), now());
             for (Role role : List.of(Role.values()).reversed()) {
                 versions().filter(version -> version.role() == role && !starts.isShutdown())
                         .forEach(PlacedVersion::settle);

@@ -241,17 +241,35 @@ class SharedProcessesTest {
     }
 
     @Test
-    void many_canaries_leave_room_for_the_other_versions() throws Exception {
+    void both_sides_of_a_canary_run_alone_or_neither_and_they_leave_room_for_others() throws Exception {
         memory.limit(5 * ModelProcess.EMPTY_BYTES);
         PlacedVersion idle = load(digits, Role.STABLE);
-        for (int i = 0; i < 6; i++) {
-            load(digits, Role.COMPARED);
+        List<PlacedVersion> compared = new ArrayList<>();
+        for (String model : List.of("first", "second", "third", "third", "second", "first")) {
+            compared.add(load(new ModelName(model), digits, Role.COMPARED));
         }
         now.addAndGet(MINUTE.toNanos());
         processes.tidy();
 
         assertThat(idle.loading()).isFalse();
-        assertThat(javas()).hasSize(3);
+        assertThat(compared).map(version -> version.session().orElseThrow().process().kept()).containsExactly(true,
+                false, false,
+                false, false, true);
+    }
+
+    @Test
+    void a_version_that_was_unloaded_comes_back_to_a_process_that_runs() throws Exception {
+        List<PlacedVersion> both = List.of(load(digits, Role.STABLE), load(digits, Role.STABLE));
+        ModelProcess shared = session(both.getFirst()).process();
+        now.addAndGet(MINUTE.toNanos());
+        memory.limit(1);
+        processes.tidy();
+        assertThat(both).filteredOn(PlacedVersion::loading).hasSize(1);
+
+        for (PlacedVersion version : both) {
+            version.infer(rows(1));
+            assertThat(session(version).process()).isEqualTo(shared);
+        }
     }
 
     @Test
