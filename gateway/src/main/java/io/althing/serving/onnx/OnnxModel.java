@@ -33,6 +33,9 @@ final class OnnxModel implements LoadedModel {
     /** What all sessions of a runtime share: ONNX Runtime itself, and what ends runs. */
     record Shared(OrtEnvironment environment, TimeLimits limits) {}
 
+    /** A request of so many rows gives its memory back. A smaller one is quicker if it finds that of the last. */
+    private static final int BATCH = 256;
+
     private final Shared shared;
     private final OrtSession session;
     private final ModelSchema schema;
@@ -134,6 +137,9 @@ final class OnnxModel implements LoadedModel {
             Duration patience) throws OrtException, InferenceException {
         Set<String> computed = missing.isPresent() ? allOutputs : wanted;
         try (OnnxRun run = new OnnxRun(shared.limits(), patience)) {
+            if (isBatch(inputs)) {
+                run.givesMemoryBack();
+            }
             try (OrtSession.Result result = session.run(inputs, computed, run.options())) {
                 for (String name : computed) {
                     if (missing.isPresent() && !wanted.contains(name)) {
@@ -153,6 +159,16 @@ final class OnnxModel implements LoadedModel {
                 throw e;
             }
         }
+    }
+
+    private static boolean isBatch(Map<String, OnnxTensor> inputs) {
+        for (OnnxTensor input : inputs.values()) {
+            long[] shape = input.getInfo().getShape();
+            if (shape.length > 0 && shape[0] >= BATCH) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

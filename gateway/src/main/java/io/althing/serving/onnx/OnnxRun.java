@@ -18,6 +18,11 @@ final class OnnxRun implements AutoCloseable {
         this.limit = limits.begin(patience, this::end);
     }
 
+    /** Frees the run's memory at its end. ONNX Runtime otherwise keeps it for the next, as long as the version is loaded. */
+    void givesMemoryBack() throws OrtException {
+        options.addRunConfigEntry("memory.enable_memory_arena_shrinkage", "cpu:0");
+    }
+
     OrtSession.RunOptions options() {
         return options;
     }

@@ -273,6 +273,21 @@ class SharedProcessesTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_large_batch_gives_its_memory_back() throws Exception {
+        PlacedVersion greedy = load(SmallGraphsTest.file("pairs"), Role.STABLE);
+        ModelProcess process = session(greedy).process();
+        process.measure();
+        long before = process.memory();
+
+        // the model takes 4 bytes for each pair of rows: 144 MB
+        greedy.infer(InferRequest.of(new Tensor.Floats("x", new long[]{6000, 1}, new float[6000])));
+
+        process.measure();
+        assertThat(process.memory() - before).isLessThan(64L << 20);
+    }
+
+    @Test
     void a_large_rollback_target_is_loaded_whenever_its_stable_version_is(@TempDir Path large) throws Exception {
         Files.write(large.resolve("weights"), new byte[17 << 20]);
         PlacedVersion stable = load(digits, Role.STABLE);
