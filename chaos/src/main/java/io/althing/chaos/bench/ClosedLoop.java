@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -64,7 +66,7 @@ final class ClosedLoop {
 
     private static Result measure(List<? extends Caller> callers, Duration time)
             throws InterruptedException, ExecutionException {
-        Duration before = processorTime();
+        Map<Long, Duration> before = processorTimes();
         long start = System.nanoTime();
         long end = start + time.toNanos();
         List<Callable<Histogram>> loops = new ArrayList<>();
@@ -77,14 +79,20 @@ final class ClosedLoop {
                 all.add(one.get());
             }
         }
-        return new Result(callers.size(), System.nanoTime() - start, all, processorTime().minus(before));
+        return new Result(callers.size(), System.nanoTime() - start, all, usedSince(before));
     }
 
-    private static Duration processorTime() {
+    /** A process that has ended meanwhile counts for nothing. */
+    private static Duration usedSince(Map<Long, Duration> before) {
+        return processorTimes().entrySet().stream()
+                .map(now -> now.getValue().minus(before.getOrDefault(now.getKey(), Duration.ZERO)))
+                .filter(Duration::isPositive).reduce(Duration.ZERO, Duration::plus);
+    }
+
+    private static Map<Long, Duration> processorTimes() {
         ProcessHandle own = ProcessHandle.current();
-        return Stream.concat(Stream.of(own), own.descendants())
-                .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
-                .reduce(Duration.ZERO, Duration::plus);
+        return Stream.concat(Stream.of(own), own.descendants()).collect(Collectors.toMap(ProcessHandle::pid,
+                process -> process.info().totalCpuDuration().orElse(Duration.ZERO)));
     }
 
     private static Histogram loop(Caller caller, long end) throws Exception {
