@@ -168,7 +168,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    private boolean serves(int model, String version) {
+    boolean serves(int model, String version) {
         try {
             ApiResponse answer = gateway.send(ApiRequest.post("/v2/models/" + name(model) + "/infer", kind.request()));
             return answer.ok() && answer.headers().firstValue("Althing-Version").equals(Optional.of(version));

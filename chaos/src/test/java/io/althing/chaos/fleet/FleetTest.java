@@ -3,6 +3,7 @@ package io.althing.chaos.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,8 +19,10 @@ class FleetTest {
             fleet.rollOut(MODELS, "v1");
             fleet.rollOut(MODELS, "v2");
 
-            assertThat(fleet.restart(MODELS)).isPositive();
-            assertThat(fleet.rollBack("bad")).isPositive();
+            var _ = fleet.restart(MODELS);
+            var _ = fleet.rollBack("bad");
+
+            assertThat(IntStream.range(0, MODELS)).allMatch(model -> fleet.serves(model, "v2"));
             assertThat(fleet.scrape()).contains("model=\"model-0\"", "model=\"model-" + (MODELS - 1) + "\"");
         }
     }
